@@ -61,12 +61,13 @@ info:
     **Paired tablets.** A tablet sends its session like an account. With a sale, a command for an order, or a till movement, it adds the
     header `Grapevine-Tap`, a JSON object with these optional fields. `author` is the account id of the person who has signed in.
     `agoMillis` is the tap's age. `atMillis` is its time by the server's clock, if the age may be wrong. `pin` is the PIN of the owner or a
-    manager, and allows one refund, refund quote, correction, void or cancellation. It is that of the account in `approver`,
+    manager, and allows one refund, refund quote, correction, void, cancellation or removal of dishes. It is that of the account in `approver`,
     or else the author's. A wrong PIN gets 403, and five lock it.
 
-    A tablet's void or cancellation of a paid sale at the counter needs a PIN if somebody else has made the sale, or
-    if its day is cashed up. Without one, the answer is still 200, and an open order becomes CANCELLED. But the sale keeps counting, as
-    `authors.saleStands` says, until a manager decides with `settleDiscrepancy`.
+    **Paid sales.** A void, a cancellation or a removal of dishes takes money off a paid sale at the counter at once only if a manager or the
+    seller asks for it. A tablet shows that by the `pin` of either, unless only one person works there, or the seller undoes the sale within
+    30 seconds. Once the day is cashed up, the seller's void or cancellation waits too. A request that waits gets 202: an open order becomes
+    CANCELLED or loses the dishes, but the sale keeps counting, as `authors` says, until a manager decides with `settleDiscrepancy`.
 
     **Idempotency.** A POST that writes needs an `Idempotency-Key`, such as a new UUID. If you repeat the request with the same key, at
     any front end, it takes effect only once. Reusing a key for a different request is an error.
@@ -3813,8 +3814,8 @@ paths:
       x-recent-password: false
       x-audit: [ORDER_CANCELLED, SALE_VOIDED]
       description: >-
-        Repeating the command returns 200 and changes nothing. The body is optional. An operator must give a reason, and can also cancel a COMPLETED
-        order, which needs a majority of the replica managers. A paired tablet's cancellation of a paid sale can wait for a manager; see the
+        Repeating the command changes nothing. The body is optional. An operator must give a reason, and can also cancel a COMPLETED
+        order, which needs a majority of the replica managers. A cook's or a tablet's cancellation of a paid sale can wait for a manager; see the
         introduction.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
       requestBody:
@@ -3824,6 +3825,7 @@ paths:
             example: {reason: Ordered by mistake}
       responses:
         '200': {$ref: '#/components/responses/Order'}
+        '202': {$ref: '#/components/responses/WaitsForManager'}
         '400': {$ref: '#/components/responses/BadWrite'}
         '401': {$ref: '#/components/responses/NoSession'}
         '403': {$ref: '#/components/responses/NotAllowed'}
@@ -4043,7 +4045,8 @@ paths:
         Fees and tip do not change. The discount is capped at the price of the remaining dishes. The customer can cancel the changed order until it
         is READY. If two people remove dishes at the same time, each line keeps the smaller quantity. An operator can correct a COMPLETED order with
         this request; that needs a reason and a majority of the replica managers. Staff can remove dishes until the order leaves the restaurant.
-      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+        A removal from a paid sale can wait for a manager; see the introduction.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
       requestBody:
         required: true
         content:
@@ -4052,6 +4055,7 @@ paths:
             example: {lines: [{line: 0, quantity: 1}], reason: Only one portion was left}
       responses:
         '200': {$ref: '#/components/responses/Order'}
+        '202': {$ref: '#/components/responses/WaitsForManager'}
         '400': {$ref: '#/components/responses/BadWrite'}
         '401': {$ref: '#/components/responses/NoSession'}
         '403': {$ref: '#/components/responses/NotAllowed'}
@@ -4144,14 +4148,14 @@ paths:
     post:
       operationId: voidSale
       tags: [payments]
-      summary: Void a sale at the counter (whoever made it, owner, managers, operators)
+      summary: Void a sale at the counter (restaurant, operators)
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       x-recent-password: false
       x-audit: [SALE_VOIDED]
       description: >-
-        Cancels an order that was paid at the counter, and records that its payments were given back. A cook can void only their own sales. That is
+        Cancels an order that was paid at the counter, and records that its payments were given back. That is
         possible until the day is cashed up, unless the order has a refund. The takings list all voids in `ledger.till`. It needs a majority of the
-        replica managers. A paired tablet's void can wait for a manager instead of being refused; see the introduction.
+        replica managers. A cook's or a tablet's void can wait for a manager; see the introduction.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
       requestBody:
         required: true
@@ -4161,6 +4165,7 @@ paths:
             example: {reason: Wrong dish}
       responses:
         '200': {$ref: '#/components/responses/Order'}
+        '202': {$ref: '#/components/responses/WaitsForManager'}
         '400': {$ref: '#/components/responses/BadWrite'}
         '401': {$ref: '#/components/responses/NoSession'}
         '403': {$ref: '#/components/responses/NotAllowed'}
@@ -4188,11 +4193,12 @@ paths:
         For an order that is READY or OUT_FOR_DELIVERY. A meal deal loses only its parts for adults, and their share of its price. The total falls as
         it does when dishes have run out, and what was paid online beyond the new total is refunded. If nothing would be left, the request is refused:
         cancel the order, or fail its delivery. If nothing is for adults only, the request returns 200 and changes nothing. The body is optional.
-      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
       requestBody:
         content: {application/json: {schema: {$ref: '#/components/schemas/NoFields'}}}
       responses:
         '200': {$ref: '#/components/responses/Order'}
+        '202': {$ref: '#/components/responses/WaitsForManager'}
         '400': {$ref: '#/components/responses/BadWrite'}
         '401': {$ref: '#/components/responses/NoSession'}
         '403': {$ref: '#/components/responses/NotAllowed'}
@@ -8351,6 +8357,11 @@ components:
       headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/json: {schema: {$ref: '#/components/schemas/Order'}}}
+    WaitsForManager:
+      description: The kitchen has stopped or lost the dishes, but the paid sale still counts, because no manager has allowed this. Give no money back.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/json: {schema: {$ref: '#/components/schemas/Order'}}}
     AnyRequest:
       description: Errors that any request can get. A 500 is a bug.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -10063,7 +10074,7 @@ components:
         block: {$ref: '#/components/schemas/Block'}
         endedOrderIds: {type: array, items: {$ref: '#/components/schemas/Id'}, description: The orders that this request has rejected or cancelled}
         keptOrderIds: {type: array, items: {$ref: '#/components/schemas/Id'},
-          description: 'The open orders that stay, because they are on their way, or are paid and the mode is ONLINE_ONLY'}
+          description: 'The open orders that stay, because they are on their way, or are paid'}
     RelatedOrders:
       type: object
       additionalProperties: false
@@ -11165,7 +11176,7 @@ components:
                 properties:
                   kind: {enum: [CASH_MOVED, VOID, CROSSED_AMENDMENT, METHOD_NOT_STATED, UNPAID, OVERPAID, OTHER_PRICE, OFF_MENU, MISSING_SALES,
                     PAYMENT_REPLACED, OTHER_TAX, OTHER_ROUNDING, OTHER_DAY, AFTER_CASH_UP, VOID_AFTER_CASH_UP, VOID_REFUSED, SECOND_HAND_OVER,
-                    VOID_OF_OTHERS_SALE, VOID_OF_CLOSED_DAY],
+                    VOID_OF_OTHERS_SALE, VOID_OF_CLOSED_DAY, REMOVAL_FROM_OTHERS_SALE],
                     description: 'From METHOD_NOT_STATED on, they name an order of the period that is in that state now.
                       OTHER_PRICE has what a device charged beyond the menu, and OFF_MENU the price of its lines that the menu lacks.
                       MISSING_SALES names the sale after a gap in the numbers of a device. Rule T6 in tablets.md explains the kinds after it'}
@@ -11617,13 +11628,15 @@ components:
         voidedOn: {type: string, description: "The paired tablet's name"}
         allowedBy: {$ref: '#/components/schemas/Author', description: The manager who has entered a PIN or has decided later}
         saleStands: {const: true, description: 'Present if the void has only stopped the cooking, and no manager has allowed it'}
+        removedDishesCount: {const: true, description: 'Present if the order has lost dishes that the books still count, because no manager has allowed that'}
     Settlement:
       type: object
       additionalProperties: false
       properties:
         happened: {anyOf: [{$ref: '#/components/schemas/Ruling'}, {type: 'null'}], description: 'Required for a second hand-over, and not allowed otherwise'}
         decision: {anyOf: [{$ref: '#/components/schemas/VoidDecision'}, {type: 'null'}],
-          description: 'Required for VOID_OF_OTHERS_SALE and VOID_OF_CLOSED_DAY, and not allowed otherwise'}
+          description: 'Required for VOID_OF_OTHERS_SALE, VOID_OF_CLOSED_DAY and REMOVAL_FROM_OTHERS_SALE, and not allowed otherwise.
+            For a removal, VOIDED takes the dishes off the sale, which is then overpaid until you refund it'}
     TabletPairing:
       type: object
       additionalProperties: false

@@ -144,7 +144,8 @@ public final class Grapevine implements AutoCloseable {
   }
 
   /**
-   * Cancels an order.
+   * Cancels an order. If a cook cancels a colleague's paid sale, the kitchen stops, but the sale
+   * {@linkplain Order#stillCounts still counts} until a manager decides.
    *
    * @param reason for the others who see the order
    */

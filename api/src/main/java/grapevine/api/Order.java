@@ -81,6 +81,14 @@ public final class Order extends Document {
     return Optional.ofNullable(at("payment").path("url").asText(null)).map(URI::create);
   }
 
+  /**
+   * Whether the books still count what staff have cancelled or removed from this paid sale, because
+   * no manager has allowed that. The money has to stay in the till.
+   */
+  public boolean stillCounts() {
+    return at("authors").has("saleStands") || at("authors").has("removedDishesCount");
+  }
+
   /** Whether staff have placed it in Stripe's test mode. No money moves, so do not book it. */
   public boolean isTest() {
     return isTrue("test");

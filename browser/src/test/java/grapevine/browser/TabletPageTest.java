@@ -1,4 +1,5 @@
 package grapevine.browser;
+import org.openqa.selenium.Keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -97,6 +98,28 @@ class TabletPageTest {
     // The log keeps the void, to send it again after a restore.
     await().pollInSameThread().until(() -> stored().contains("Entered by mistake"));
     assertThat(stored()).doesNotContain('"' + OWNERS_PIN + '"');
+  }
+
+  @Test
+  void the_kitchen_cooks_the_rest_until_the_owner_decides_a_removal_under_money() {
+    String twoPizzas = "{'restaurantId':'%s','paymentMethod':'CASH','lines':[{'itemId':'%s','quantity':2}]}";
+    String sale = shop.send("POST", "/v1/counter-orders", twoPizzas.formatted(shop.id, shop.dish("Reine"))).path("id").asText();
+
+    browser.click(Workers.press(sale, "open"), Workers.pressOpened(sale, "shorten"));
+    browser.type("[data-left='0']", "1", Keys.ENTER);
+    enterPin("Noor", "8052");
+    browser.find("#decide-later");
+    look("removal-approval");
+    browser.click("#decide-later");
+
+    browser.awaitText(".money-trouble", "The removed dishes still count");
+    browser.click("[data-do=close]");
+    Workers.logInByForm(browser, shop.home + "/kitchen#/account", "Karim");
+    browser.visit(shop.home + "/kitchen#/money/" + shop.id);
+    browser.find("[data-kind=REMOVAL_FROM_OTHERS_SALE]");
+    look("removal-waits");
+    browser.click("[data-kind=REMOVAL_FROM_OTHERS_SALE] [data-settle=VOIDED]");
+    browser.awaitText("[data-kind=REMOVAL_FROM_OTHERS_SALE]", "too much");
   }
 
   @Test

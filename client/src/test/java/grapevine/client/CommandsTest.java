@@ -136,6 +136,18 @@ class CommandsTest extends ClientTestBase {
   }
 
   @Test
+  void a_cancellation_that_waits_for_a_manager_says_that_the_sale_still_counts() throws Exception {
+    client.becomeGuest();
+    client.respond(
+        ApiBodies.ORDER
+            .replace("PLACED", "CANCELLED")
+            .replaceFirst("\\{", "{\"authors\":{\"saleStands\":true},"));
+
+    assertThat(client.runFirst("cancel", "o-77")).isZero();
+    assertThat(client.out).contains("The sale still counts");
+  }
+
+  @Test
   void cancel_sends_reason_and_key() throws Exception {
     client.becomeGuest();
     client.respond(ApiBodies.ORDER.replace("PLACED", "CANCELLED"));

@@ -97,7 +97,7 @@ export function cards(make, listOf) {
  * Sends commands for one order. A second click without an answer repeats the same command.
  *
  * @param {(order: any, command: string) => void} [done] also gets the order as it is now, if the command was refused because that has changed
- * @return (command, body, approved) => whether it was done; if body is a function, its result is kept for the second click. approved is
+ * @return (command, body, approved) => the order, or false if the command has failed; if body is a function, its result is kept for the second click. approved is
  *   the result of approval(), if the caller has asked already
  */
 export function commander(id, said, done = undefined) {
@@ -119,7 +119,7 @@ export function commander(id, said, done = undefined) {
       open.delete(which);
       fill(said);
       done?.(now, command);
-      return true;
+      return now;
     } catch (problem) {
       if (!problem.isOpen) {
         open.delete(which);

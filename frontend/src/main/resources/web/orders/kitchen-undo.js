@@ -4,17 +4,20 @@
 import {AFTER, movedTo} from '../offline/expected.js';
 import {isStalled, isUndoable, onQueue, press, pressAndWait, pressed, tabletAt, tapOf, undo} from '../offline/queue.js';
 import {isPaidAtCounter} from '../payments/due.js';
-import {isOwnSale} from '../pins/author.js';
+import {authorId, isOwnSale, worksAlone} from '../pins/author.js';
 import {approval, hasAuthor} from '../pins/sign-in.js';
 import {printerSettings} from '../printing/printer.js';
 import {actsAsTablet, get} from '../shared/api.js';
 import {button, complaint, fill} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
 import {isOffline} from '../shared/frontends.js';
 import {t} from '../shared/i18n.js';
 import {may} from '../shared/rights.js';
+import {ID_FAILED} from './id-check.js';
 
 const UNDO_MILLIS = 4_000;
 const MOVES = ['accept', 'prepare', 'ready', 'pick-up', 'collect', 'deliver'];
+const REMOVALS = ['shorten', ID_FAILED];
 /** @type {Record<string, string[]>} What the server wants to hear before an order in this status is collected. */
 const STEPS_LEFT = {ACCEPTED: ['prepare', 'ready'], PREPARING: ['ready']};
 
@@ -27,7 +30,7 @@ const holdFor = move => move === 'accept' && printerSettings().kinds.includes('k
 const made = body => typeof body === 'function' ? body() : body;
 
 /**
- * Asks who voids or cancels a paid sale on a paired tablet, and for a manager if it is somebody else's sale (T9).
+ * Asks who voids or cancels a paid sale on a paired tablet, and for the PIN of its seller or of a manager (T9).
  *
  * @type {(order: Api<'Order'>) => ReturnType<typeof approval>} waits if the tap goes into the queue, and the server applies its rule
  */
@@ -35,29 +38,52 @@ async function approvalOfVoid(order) {
   if (!await hasAuthor()) {
     return null;
   }
-  const canAskManager = actsAsTablet() || (may('MANAGE', order.restaurantId) && !isOffline());
-  return isOwnSale(order) || !canAskManager ? {waits: true} : approval(true);
+  if (worksAlone() && isOwnSale(order)) {
+    return {waits: true};
+  }
+  const canShowWho = actsAsTablet() || ((isOwnSale(order) || may('MANAGE', order.restaurantId)) && !isOffline());
+  return canShowWho ? approval({sellerId: order.payment?.door?.soldBy, later: t('Stop the order, and let a manager decide later')}) : {waits: true};
+}
+
+/** @type {(order: Api<'Order'>) => Promise<object | null>} The same for removing dishes. Gives options for the request; null if staff have gone back. */
+async function approvalOfRemoval(order) {
+  if (!await hasAuthor()) {
+    return null;
+  }
+  const later = isAvailable('waitingRemovals') ? t('Leave the dishes out, and let a manager decide later') : undefined;
+  const approved = await approval({sellerId: order.payment?.door?.soldBy, later});
+  return approved?.waits ? {tap: {author: authorId()}} : approved;
 }
 
 /**
  * Queues the commands that work without a connection, and does not hold them back.
  *
  * @param {Api<'Order'>} order
- * @param {(name: string, body: object, approved?: object) => Promise<boolean>} atOnce sends the others
+ * @param {(name: string, body: object, approved?: object) => Promise<Api<'Order'> | false>} atOnce sends the others
  * @param {HTMLElement} said
  * @param {(order: Api<'Order'>) => void} [changed] gets the order, if a command was refused because that has changed
  * @return {Command} true if the command is done or waits
  */
 export const queued = (order, atOnce, said, changed) => async (name, body = {}, seen = undefined) => {
+  if (REMOVALS.includes(name) && isPaidAtCounter(order) && actsAsTablet() && !worksAlone()) {
+    const approved = await approvalOfRemoval(order);
+    return Boolean(approved && await atOnce(name, body, approved));
+  }
   const endsSale = name === 'void' || (name === 'cancel' && isPaidAtCounter(order));
   if (endsSale && tabletAt(order.restaurantId)) {
     const approved = await approvalOfVoid(order);
-    // The same tap then follows without the PIN. It changes nothing, but the log can send it again after a restore (T5).
-    if (!approved || (!approved.waits && !await atOnce(name, body, approved))) {
+    if (!approved) {
       return false;
     }
+    if (!approved.waits) {
+      const answer = await atOnce(name, body, approved);
+      if (!answer || answer.authors?.saleStands) {
+        return Boolean(answer);
+      }
+      // The same tap now follows without the PIN. It changes nothing, but the log can send it again after a restore (T5).
+    }
   } else if ((name === 'void' && actsAsTablet() && !isOwnSale(order)) || (!(name in AFTER) && name !== 'hand-over')) {
-    return atOnce(name, body);
+    return Boolean(await atOnce(name, body));
   }
   try {
     await pressAndWait(order, {...tapOf(name, made(body)), seen, isAnswered: true, endsSale});

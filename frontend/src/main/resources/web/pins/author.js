@@ -43,5 +43,8 @@ export function setSignedIn(person) {
 /** @type {() => string | undefined} The account that is logged in, or else who has signed in, or else the tablet. */
 export const authorId = () => (actsAsTablet() && signedIn()?.id) || account()?.id;
 
+/** Nobody could act in a colleague's name then, so a name needs no PIN (T9). */
+export const worksAlone = () => people().length < 2;
+
 /** @type {(order: Pick<Api<'Order'>, 'payment'>) => boolean} */
 export const isOwnSale = ({payment}) => payment?.door?.soldBy === authorId();

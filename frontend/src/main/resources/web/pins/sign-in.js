@@ -72,19 +72,22 @@ export const hasAuthor = async () => !actsAsTablet() || people().length === 0 ||
 /**
  * On a paired tablet, asks for a manager's PIN. It is never stored, so it needs a connection.
  *
- * @param {boolean} [mayWait] whether staff can leave it to a manager instead (T9)
+ * @param {{sellerId?: string, later?: string}} [sale] if money comes off a paid sale (T9): its seller, whose PIN will do too, and the label of
+ *   the button that leaves it to a manager
  * @return {Promise<{tap?: {author?: string, approver?: string, pin: string}, waits?: true} | null>} options for one request; null if staff have gone back
  */
-export async function approval(mayWait = false) {
+export async function approval({sellerId, later} = {}) {
   if (!actsAsTablet()) {
     return {};
   }
-  const managers = isOffline() ? [] : people().filter(person => person.canApprove);
-  const text = isOffline() ? t('Without a connection, a PIN cannot allow this. Try again when it is back.') : managers.length > 0 ? t('Tap your name, and enter your PIN.')
+  const seller = people().find(person => person.id === sellerId && person.pinCheck !== undefined);
+  const allowing = isOffline() ? [] : people().filter(person => person.canApprove || person === seller);
+  const text = isOffline() ? t('Without a connection, a PIN cannot allow this. Try again when it is back.') : allowing.length > 0 ? t('Tap your name, and enter your PIN.')
     : t('Nobody has a PIN that can allow this. The owner or a manager can log in under Account, and choose a PIN of at least six digits there.');
   let waits = false;
-  const proof = await askWho(t('This needs the owner or a manager'), text, managers,
-    close => mayWait && button(t('Stop the order, and let a manager decide later'), () => ((waits = true), close()), {id: 'decide-later'}));
+  const advice = !seller && sellerId === authorId() ? ` ${t('With a PIN of your own, you would need no manager for your own sales.')}` : '';
+  const proof = await askWho(seller ? t('This needs the seller or a manager') : t('This needs the owner or a manager'), text + advice, allowing,
+    close => later && button(later, () => ((waits = true), close()), {id: 'decide-later'}));
   if (!proof) {
     return waits ? {waits} : null;
   }

@@ -68,6 +68,10 @@ function questionOf({kind, at}, {first, second, happened, decision}, days) {
       answers: {FIRST: t('Only {{payments}} was paid', {payments: paymentsText(first)}), SECOND: t('Only {{payments}} was paid', {payments: paymentsText(second)}),
         BOTH: t('The customer paid twice')}};
   }
+  if (kind === 'REMOVAL_FROM_OTHERS_SALE') {
+    return {field: 'decision', given: decision, text: t('The dishes count until you decide. If you take them off the sale, refund them in the order.'),
+      answers: {SALE_STANDS: t('The sale stands'), VOIDED: t('Take them off the sale')}};
+  }
   // A tablet can claim any time, so the manager chooses the till.
   const isDayClosed = kind === 'VOID_OF_CLOSED_DAY' || days.some(({day, cashedUpAt}) => cashedUpAt && day === today(Date.parse(at)));
   return {field: 'decision', given: decision, text: t('The sale counts until you say what happened. Your answer is final.'),

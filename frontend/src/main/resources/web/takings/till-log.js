@@ -40,6 +40,7 @@ const OF_ORDER = {
   SECOND_HAND_OVER: values => t('Order {{number}} was handed over twice, with different payments', values),
   VOID_OF_OTHERS_SALE: values => t('Sale {{number}} of {{amount}}: a void was left to a manager', values),
   VOID_OF_CLOSED_DAY: values => t('Sale {{number}} of {{amount}}: somebody asks to void it, but its day was cashed up', values),
+  REMOVAL_FROM_OTHERS_SALE: values => t('Sale {{number}}: the removal of dishes for {{amount}} was left to a manager', values),
 };
 
 /** @param {Item} item */
@@ -50,7 +51,8 @@ export const what = ({kind, pence, orderNumber: number, count}) =>
 export const isUnsettled = item => item.discrepancy?.settled === false;
 
 /** @type {(item: Item) => boolean} Whether a manager has to say what has happened, and cannot just mark it as checked. */
-export const needsAnswer = ({kind}) => ['SECOND_HAND_OVER', 'VOID_OF_OTHERS_SALE', 'VOID_OF_CLOSED_DAY'].includes(kind);
+export const needsAnswer = ({kind}) =>
+  ['SECOND_HAND_OVER', 'VOID_OF_OTHERS_SALE', 'VOID_OF_CLOSED_DAY', 'REMOVAL_FROM_OTHERS_SALE'].includes(kind);
 
 /** @type {(item: Item) => boolean} Whether it should be put right before the day is cashed up. */
 export const isAmiss = item =>

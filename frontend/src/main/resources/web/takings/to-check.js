@@ -51,7 +51,10 @@ const listOf = (entries, shop, days) =>
     entries.map(({items}) => {
       const [first, ...others] = items;
       const needsCorrection = items.some(
-        item => isRefusedVoid(item) || (isAmiss(item) && !needsAnswer(item) && item.kind !== 'MISSING_SALES'),
+        item =>
+          isRefusedVoid(item) ||
+          item.kind === 'REMOVAL_FROM_OTHERS_SALE' ||
+          (isAmiss(item) && !needsAnswer(item) && item.kind !== 'MISSING_SALES'),
       );
       return h(
         'li',

@@ -554,7 +554,8 @@ class VocabularyJsonTest {
             closing(OrderCommandKind.COLLECT, new OrderCommand.Closing(List.of(), null, onTablet)),
             new RecordDiscrepancy(
                 "r", TillLog.Kind.VOID_OF_CLOSED_DAY, PAID, 1, "a", null, 5, null, 5),
-            new SettleDiscrepancy("r", null, VoidDecision.VOIDED, "m", 5));
+            new RemoveOrderItems(PAID, List.of(), null, 5).with(tap, 5),
+ new SettleDiscrepancy("r", null, VoidDecision.VOIDED, "m", 5));
     for (Operation operation : all) {
       assertThat(Json.read(Json.bytes(operation), Operation.class)).isEqualTo(operation);
     }

@@ -1,4 +1,5 @@
 package grapevine.client.console;
+import java.util.stream.Stream;
 
 import grapevine.api.GrapevineException;
 import grapevine.api.Request;
@@ -121,7 +122,7 @@ final class OrderActions {
     // The board will not report what this answer has changed.
     String due = order.isFinal() ? "" : PaymentText.due(order, screen.formats());
     String progress = screen.good(OrderText.progress(screen.formats(), order));
-    return due.isEmpty() ? List.of(progress) : List.of(progress, due);
+    return Stream.of(progress, due, PaymentText.stillCounts(order)).filter(line -> !line.isEmpty()).toList();
   }
 
   List<String> write(Request request, Function<ApiResponse, List<String>> show) {

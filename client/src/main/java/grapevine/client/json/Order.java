@@ -15,6 +15,7 @@ import java.util.Set;
  * @param payment null if the order is paid at the door and has no further payment details
  * @param checkId null if nothing is for adults only
  * @param distanceMetres null unless the order is a delivery offer that was filtered by area
+ * @param authors null unless it is a sale at the counter
  * @param test whether staff have placed it in Stripe's test mode
  */
 public record Order(
@@ -57,7 +58,8 @@ public record Order(
     long toCollectPence,
     boolean paid,
     long unpaidPence,
-    boolean test)
+ Authors authors,
+ boolean test)
     implements Bill {
   private static final Set<String> CALLED_OFF = Set.of("REJECTED", "EXPIRED", "CANCELLED");
   private static final Set<String> COOKED =
@@ -98,6 +100,9 @@ public record Order(
       List<Refund> refunds) {}
 
   public record IdCheck() {}
+
+  /** Both say that no manager has allowed what staff have taken off a paid sale. */
+  public record Authors(boolean saleStands, boolean removedDishesCount) {}
 
   public record Refund(long pence, String state) {}
 

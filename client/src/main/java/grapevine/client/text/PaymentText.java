@@ -38,6 +38,16 @@ public final class PaymentText {
         : "COLLECT " + formats.money(order.toCollectPence()) + " " + atDoor(order);
   }
 
+  /** Empty unless staff have taken something off a paid sale, and no manager has allowed that. */
+  public static String stillCounts(Order order) {
+    Order.Authors authors = order.authors();
+    if (authors == null || !(authors.saleStands() || authors.removedDishesCount())) {
+      return "";
+    }
+    return (authors.saleStands() ? "The sale still counts" : "The removed dishes still count")
+        + ", because no manager has allowed this. Keep the money in the till.";
+  }
+
   /** An order that has lost its online payment still has that method. */
   private static String atDoor(Order order) {
     String method = order.payment() == null ? "" : order.payment().method();
@@ -54,8 +64,10 @@ public final class PaymentText {
     } else if (order.toCollectPence() > 0) {
       lines.add("To pay: " + screen.money(order.toCollectPence()) + " " + atDoor(order));
     }
-    if (order.payment() != null) {
-      if (order.payment().online().equals("RELEASED")) {
+    if (!stillCounts(order).isEmpty()) {
+ lines.add(stillCounts(order));
+ }
+ if (order.payment() != null) { if (order.payment().online().equals("RELEASED")) {
         lines.add("The hold on the card has been released.");
       }
       if (order.payment().takenPence() > 0 && !order.payment().refunds().isEmpty()) {

@@ -44,6 +44,9 @@ public final class FeatureLevel {
   /** The audit entries that front ends write because the contract declares them. */
   public static final int DECLARED_AUDIT = 13;
 
+  /** A removal of dishes from a colleague's paid sale can wait for a manager. */
+  public static final int WAITING_REMOVALS = 13;
+
   /** Sent by both ends of a link before it opens. */
   public static final String HEADER = "Grapevine-Level";
 

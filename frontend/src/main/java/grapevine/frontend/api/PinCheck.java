@@ -1,4 +1,6 @@
 package grapevine.frontend.api;
+import org.jspecify.annotations.Nullable;
+import grapevine.ordering.orders.Order;
 
 import grapevine.common.Hash128;
 import grapevine.common.security.GuestIdSigner;
@@ -10,18 +12,31 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 
-/** Lets a manager's PIN allow one refund or correction on a paired tablet (T3). */
+/** Lets a PIN allow one refund or correction on a paired tablet (T3). */
 @NullMarked
 public record PinCheck(GuestIdSigner keys) {
   /** Refuses the request unless the approval has the right PIN of the owner or a manager. */
   public CompletableFuture<Void> require(
       ApiCallContext call, Tap.Approval approval, String restaurantId) {
-    String hash = keys.pinHashOf(approval.manager(), approval.pin());
-    // A retry is no new guess, but another PIN under the same key is.
-    return check(call, approval.manager(), hash, restaurantId, call.callIdOfStep("pin " + hash));
+    return requireOnce(call, approval, restaurantId, null);
   }
 
-  /** The same for a request without an idempotency key, of which each try is a guess. */
+  /** For taking money off a sale, where its seller's PIN will do too (T9). A tap may have none. */
+  public CompletableFuture<Void> requireIfGiven(ApiCallContext call, Tap tap, Order sale) {
+    Tap.Approval approval = tap.approval();
+    return approval == null
+        ? CompletableFuture.completedFuture(null)
+        : requireOnce(call, approval, sale.restaurantId(), sale.soldBy());
+  }
+
+  private CompletableFuture<Void> requireOnce(
+      ApiCallContext call, Tap.Approval approval, String restaurantId, @Nullable String seller) {
+    String hash = keys.pinHashOf(approval.manager(), approval.pin());
+    // A retry is no new guess, but another PIN under the same key is.
+    return check(call, approval.manager(), hash, restaurantId, seller, call.callIdOfStep("pin " + hash));
+  }
+
+  /** Like {@link #require}, for a request without an idempotency key, of which each try is a guess. */
   public CompletableFuture<Void> requireForRead(
       ApiCallContext call, Tap.Approval approval, String restaurantId) {
     Hash128 callId = Hash128.ofText("grapevine/pin-guess/1", UUID.randomUUID().toString());
@@ -29,21 +44,20 @@ public record PinCheck(GuestIdSigner keys) {
         call,
         approval.manager(),
         keys.pinHashOf(approval.manager(), approval.pin()),
-        restaurantId,
-        callId);
-  }
+        restaurantId, null, callId);
+ }
 
   private static CompletableFuture<Void> check(
-      ApiCallContext call, String manager, String hash, String restaurantId, Hash128 callId) {
+      ApiCallContext call, String person, String hash, String restaurantId, @Nullable String seller, Hash128 callId) {
     return call.ask(new TabletQuery.GetTablets(restaurantId))
         .thenCompose(
             seen -> {
-              if (seen.answer().people().stream()
-                  .noneMatch(it -> it.id().equals(manager) && it.canApprove())) {
+              TabletQuery.FoundTablets staff = seen.answer();
+ if (!staff.canApprove(person) && !(person.equals(seller) && staff.hasPin(person))) {
                 throw ProblemCode.NOT_ALLOWED.refused(
                     "This needs the owner or a manager, with a PIN of at least six digits.");
               }
-              return call.force(callId, callId, new CheckPin(manager, hash));
+              return call.force(callId, callId, new CheckPin(person, hash));
             })
         .thenAccept(
             ruled -> {

@@ -38,7 +38,11 @@ public record Tap(
 
   private static final long AGE_MILLIS_MAX = TimeUnit.DAYS.toMillis(31);
 
-  /** The PIN with which a manager allows a refund or a correction. {@link PinCheck} checks it. */
+  /**
+   * The PIN with which a manager allows a refund or a correction. {@link PinCheck} checks it.
+   *
+   * @param manager whose PIN it is. That can also be a seller who takes money off their own sale
+   */
   public record Approval(String manager, String pin) {
     @Override
     public String toString() {
@@ -61,6 +65,7 @@ public record Tap(
     Header {
       Bounds.optional("approver", approver, Bounds.ID_CHARS);
       Bounds.optional("author", author, Bounds.ID_CHARS);
+      author = author == null || author.isBlank() ? null : author;
       Bounds.optional("pin", pin, Bounds.ID_CHARS);
     }
   }

@@ -130,7 +130,7 @@ public record Order(
   public static Order of(
       OrderAccount account, boolean settled, int durability, List<Event> events) {
     PlaceOrder facts = account.placed();
-    OrderContents contents = account.contents();
+    OrderContents contents = account.contentsToCook();
     List<AmendOrder> amendments = AmendOrder.in(account.operations());
     Fulfilment fulfilment = Fulfilment.of(facts, amendments);
     Optional<AmendOrder> moved =
@@ -324,6 +324,16 @@ public record Order(
   @JsonIgnore
   public boolean isPaidSale() {
     return atCounter != null && (wasPaidAtOnce() || isCompleted());
+  }
+
+  /** As in {@link SaleAuthors}. */
+  public boolean saleStands() {
+    return authors != null && authors.saleStands() != null;
+  }
+
+  /** As in {@link SaleAuthors}. */
+  public boolean removedDishesCount() {
+    return authors != null && authors.removedDishesCount() != null;
   }
 
   /** The account that has entered it at the counter; null for other orders. */

@@ -1,4 +1,5 @@
 package grapevine.ordering.orders;
+import java.util.stream.Stream;
 
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.books.Account;
@@ -50,6 +51,7 @@ public final class OrderAccount {
   private final Balance balance;
 
   private final List<OrderEvent> changes = new ArrayList<>();
+  private final List<OrderEvent> waitingRemovals = new ArrayList<>();
   private OrderContents contents;
   private OrderStatus reached;
   private Cause cancellation = Cause.undated(EntryIds.EXPIRY);
@@ -168,6 +170,23 @@ public final class OrderAccount {
 
   public OrderContents contents() {
     return contents;
+  }
+
+  /**
+   * What the kitchen has to make. Unlike {@link #contents}, it lacks the dishes whose removal no
+   * manager has allowed (T9).
+   */
+  OrderContents contentsToCook() {
+    if (waitingRemovals.isEmpty()) {
+      return contents;
+    }
+    List<OrderEvent> all = Stream.concat(changes.stream(), waitingRemovals.stream()).toList();
+    return OrderContents.of(placed, all).plusTip(tipAtDoorPence());
+  }
+
+  /** Whether the sale still counts dishes that the kitchen was told to leave out. */
+  public boolean countsRemovedDishes() {
+    return !rules.isCancelled() && !contentsToCook().lines().equals(contents.lines());
   }
 
   public Account account() {
@@ -395,7 +414,10 @@ public final class OrderAccount {
   private void post(OrderProgress.Event event, @Nullable Cause dated) {
     OrderEvent operation = event.operation();
     if (VoidTap.waitsForManager(operation)) {
-      // T9: the order is cancelled for the kitchen, but its sale still counts.
+      // T9: the order has ended or lost dishes for the kitchen, but all of its sale still counts.
+      if (operation instanceof RemoveOrderItems) {
+        waitingRemovals.add(operation);
+      }
       return;
     }
     if (operation instanceof CorrectPayments correction) {

@@ -1,4 +1,5 @@
 package grapevine.ordering.orders;
+import grapevine.common.release.FeatureLevel;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Bounds;
@@ -15,6 +16,8 @@ import java.util.List;
  *     null, and not written
  * @param amendments the ids of those that its author has seen. A concurrent one can move their
  *     lines. Empty, and then not written, if there are none
+ * @param voidTap null, and then not written, unless the removal waits for a manager, or a manager
+ *     has allowed one that waited (T9)
  */
 public record RemoveOrderItems(
     String orderId,
@@ -23,7 +26,8 @@ public record RemoveOrderItems(
     long atMillis,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byOperator,
     @JsonInclude(JsonInclude.Include.NON_NULL) ActorRole idCheckedBy,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> amendments)
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> amendments,
+    @JsonInclude(JsonInclude.Include.NON_NULL) VoidTap voidTap)
     implements OrderEvent {
   /**
    * @param line the line's place in the order, from 0
@@ -41,6 +45,12 @@ public record RemoveOrderItems(
     lines = Bounds.list("lines", lines, Bounds.LINES);
     amendments = Bounds.texts("amendments", amendments, Bounds.LINES, Bounds.ID_CHARS);
     Bounds.optional("reason", reason, Bounds.NOTE_CHARS);
+  }
+
+  /** A removal that needs no manager. */
+  public RemoveOrderItems(String orderId, List<RemainingQuantity> lines, String reason, long atMillis,
+      Boolean byOperator, ActorRole idCheckedBy, List<String> amendments) {
+    this(orderId, lines, reason, atMillis, byOperator, idCheckedBy, amendments, null);
   }
 
   /** Removes the given quantities only. */
@@ -62,6 +72,16 @@ public record RemoveOrderItems(
   public static RemoveOrderItems failedIdCheck(String orderId, ActorRole by, long atMillis) {
     return new RemoveOrderItems(
         orderId, List.of(), "No proof of age was shown", atMillis, null, by, List.of());
+  }
+
+  /** The same removal, as one that waits for a manager or that a manager allows. */
+  public RemoveOrderItems with(VoidTap tap, long nowMillis) {
+    return new RemoveOrderItems(orderId, lines, reason, nowMillis, byOperator, idCheckedBy, amendments, tap);
+  }
+
+  @Override
+  public int level() {
+    return voidTap == null ? OrderEvent.super.level() : FeatureLevel.WAITING_REMOVALS;
   }
 
   @Override

@@ -1,4 +1,6 @@
 package grapevine.ordering.orders;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.accounts.FactReader;
@@ -15,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param voidedOn the tablet's name
  * @param saleStands true if the void has only stopped the cooking, and no manager has allowed it
+ * @param removedDishesCount true if the order has lost dishes that its sale still counts, because
+ *     no manager has allowed their removal
  */
 @NullMarked
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -23,7 +27,8 @@ public record SaleAuthors(
     @Nullable Author voidedBy,
     @Nullable String voidedOn,
     @Nullable Author allowedBy,
-    @Nullable Boolean saleStands) {
+    @Nullable Boolean saleStands,
+    @JsonView(FeatureLevel.Level13.class) @Nullable Boolean removedDishesCount) {
 
   /** Without names. Null unless the order was entered at the counter by somebody who is known. */
   public static @Nullable SaleAuthors of(OrderAccount order) {
@@ -32,14 +37,15 @@ public record SaleAuthors(
       return null;
     }
     Author seller = Author.of(counter.soldBy());
-    // A void outranks a cancellation, which outranks a tap that waits for a manager.
+    Boolean removedDishesCount = order.countsRemovedDishes() ? true : null;
+ // A void outranks a cancellation, which outranks a tap that waits for a manager.
     VoidTap tap = null;
     boolean isWaiting = false;
     for (OrderEvent event : order.operations()) {
-      VoidTap next = VoidTap.of(event);
+      VoidTap next = event instanceof RemoveOrderItems ? null : VoidTap.of(event);
       if (event instanceof CorrectPayments voiding && voiding.voidedBy() != null) {
         return of(
-            seller, next == null ? new VoidTap(voiding.voidedBy(), null, null, null) : next, false);
+            seller, next == null ? new VoidTap(voiding.voidedBy(), null, null, null) : next, false, null);
       }
       if (next != null && (tap == null || isWaiting)) {
         tap = next;
@@ -47,18 +53,18 @@ public record SaleAuthors(
       }
     }
     if (tap != null) {
-      return of(seller, tap, isWaiting);
+      return of(seller, tap, isWaiting, removedDishesCount);
     }
-    return seller == null ? null : new SaleAuthors(seller, null, null, null, null);
+    return seller == null && removedDishesCount == null ? null : new SaleAuthors(seller, null, null, null, null, removedDishesCount);
   }
 
-  private static SaleAuthors of(@Nullable Author seller, VoidTap tap, boolean isWaiting) {
+  private static SaleAuthors of(@Nullable Author seller, VoidTap tap, boolean isWaiting, @Nullable Boolean removedDishesCount) {
     return new SaleAuthors(
         seller,
         Author.of(tap.by()),
         tap.tablet(),
         Author.of(tap.allowedBy()),
-        isWaiting ? true : null);
+        isWaiting ? true : null, removedDishesCount);
   }
 
   public SaleAuthors named(FactReader facts) throws CommittedState.Outdated {
@@ -66,8 +72,7 @@ public record SaleAuthors(
         Author.named(soldBy, facts),
         Author.named(voidedBy, facts),
         voidedOn,
-        Author.named(allowedBy, facts),
-        saleStands);
+        Author.named(allowedBy, facts), saleStands, removedDishesCount);
   }
 
   List<String> accountIds() {

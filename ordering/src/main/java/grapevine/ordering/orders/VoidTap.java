@@ -6,7 +6,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who has voided or cancelled a paid sale, and who has allowed that.
+ * Who has voided or cancelled a paid sale or removed dishes from it, and who has allowed that.
  *
  * @param by an account; or the tablet, if nobody had signed in
  * @param tablet its name; null for other devices
@@ -25,10 +25,13 @@ public record VoidTap(
     Bounds.required("by", by, Bounds.ID_CHARS);
   }
 
-  /** The tap of a void or of a cancellation; null for other events, and for older ones. */
+  /** The tap of a void, a cancellation or a removal; null if the event has none. */
   public static @Nullable VoidTap of(OrderEvent event) {
     if (event instanceof OrderCommand command && command.closing() != null) {
       return command.closing().voidTap();
+    }
+    if (event instanceof RemoveOrderItems removal) {
+      return removal.voidTap();
     }
     return event instanceof CorrectPayments correction ? correction.voidTap() : null;
   }

@@ -24,6 +24,20 @@ public sealed interface TabletQuery<A extends Answer> extends Query<A> {
     public Optional<Paired> find(String tabletId) {
       return tablets.stream().filter(it -> it.id().equals(tabletId)).findFirst();
     }
+
+    public boolean canApprove(String accountId) {
+      return people.stream().anyMatch(it -> it.id().equals(accountId) && it.canApprove());
+    }
+
+    public boolean hasPin(String accountId) {
+      return people.stream().anyMatch(it -> it.id().equals(accountId) && it.pinCheck() != null);
+    }
+
+    /** Whether at most one person works here, who is either this seller or in charge. */
+    public boolean hasNoColleague(@Nullable String sellerId) {
+      return people.size() <= 1
+          && people.stream().allMatch(it -> it.manages() || it.id().equals(sellerId));
+    }
   }
 
   /**

@@ -1,4 +1,5 @@
 package grapevine.ordering.takings;
+import grapevine.ordering.orders.RemoveOrderItems;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
@@ -47,7 +48,7 @@ public record DiscrepancyReader(FactReader facts, OrderReader orders) {
       return new LedgerQuery.PreparedSettlement(earlier.get(), null, null, null);
     }
     LedgerQuery.DecidedVoid decided = prepare.decided();
-    if (found.kind().isWaitingVoid() != (decided != null)) {
+    if (found.kind().needsDecision() != (decided != null)) {
       return invalidDecision(
           "decision is required for a void that waits for a manager, and not allowed otherwise.");
     }
@@ -57,7 +58,7 @@ public record DiscrepancyReader(FactReader facts, OrderReader orders) {
       return invalid("happened is required for a second hand-over, and not allowed otherwise.");
     }
     if (decided != null) {
-      return deciding(found, prepare, decided);
+      return found.kind() == TillLog.Kind.REMOVAL_FROM_OTHERS_SALE ? decidingRemoval(found, prepare, decided) : deciding(found, prepare, decided);
     }
     return second == null || happened == null || happened == HandOver.Ruling.FIRST
         ? LedgerQuery.PreparedSettlement.NO_EFFECT
@@ -132,6 +133,41 @@ public record DiscrepancyReader(FactReader facts, OrderReader orders) {
             null);
   }
 
+  /**
+   * T9. An allowed removal is made again, now with its postings. The order is then overpaid, and
+   * the manager refunds that as after any removal.
+   */
+  private Answer decidingRemoval(
+      RecordDiscrepancy waiting, LedgerQuery.PrepareSettlement prepare, LedgerQuery.DecidedVoid decided)
+      throws CommittedState.Outdated {
+    OrderAccount sale = orders.account(waiting.order()).orElse(null);
+    if (sale == null) {
+      return OrderQueryHandler.unknown();
+    }
+    String id = prepare.id().base32();
+    boolean isAllowed =
+        sale.operations().stream()
+            .map(VoidTap::of)
+            .anyMatch(tap -> tap != null && tap.allowedBy() != null && id.equals(tap.discrepancyId()));
+    if (decided.decision() == VoidDecision.SALE_STANDS) {
+      return isAllowed
+          ? invalidDecision("A manager has already allowed this void, so the sale cannot stand.")
+          : LedgerQuery.PreparedSettlement.NO_EFFECT;
+    }
+    if (decided.decision() != VoidDecision.VOIDED) {
+      return invalidDecision("decision must be SALE_STANDS or VOIDED for a removal of dishes.");
+    }
+    if (!(waiting.waitingTap(prepare.id(), sale).orElse(null) instanceof RemoveOrderItems asked)) {
+      return invalidDecision(
+          "This removal has not reached its order. Let the sale stand, and remove the dishes in the order.");
+    }
+    if (isAllowed || !sale.countsRemovedDishes()) {
+      return LedgerQuery.PreparedSettlement.NO_EFFECT;
+    }
+    VoidTap allowed = new VoidTap(waiting.by(), waiting.tablet(), decided.manager().accountId(), id);
+    return new LedgerQuery.PreparedSettlement(null, null, null, null, asked.with(allowed, prepare.atMillis()));
+  }
+
   /** The void that a manager has allowed for this discrepancy; null if there is none. */
   private static @Nullable CorrectPayments voidFor(Hash128 discrepancy, OrderAccount sale) {
     return OrderEvent.ofType(CorrectPayments.class, sale.operations())
@@ -153,7 +189,7 @@ public record DiscrepancyReader(FactReader facts, OrderReader orders) {
     String reason =
         waiting
             .waitingTap(prepare.id(), sale.account())
-            .map(OrderCommand::reason)
+            .map(it -> it.event().reason())
             .filter(it -> !it.isBlank())
             .orElse("-");
     OrderQuery.PrepareCorrection command =

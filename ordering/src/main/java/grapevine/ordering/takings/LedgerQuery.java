@@ -1,4 +1,6 @@
 package grapevine.ordering.takings;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
@@ -106,14 +108,20 @@ public sealed interface LedgerQuery<A extends Answer> extends Query<A> {
    * @param handOver null unless a second hand-over is to count
    * @param lateCash null unless that changes the till of a day that is cashed up
    * @param voiding null unless this forced update has to void the sale first. Ask again after it
+   * @param removal null unless dishes are to come off the sale
    */
   record PreparedSettlement(
       SettleDiscrepancy earlier,
       Operation handOver,
       RecordLateCash lateCash,
-      @JsonInclude(JsonInclude.Include.NON_NULL) Operation voiding)
+      @JsonInclude(JsonInclude.Include.NON_NULL) Operation voiding,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Level13.class) Operation removal)
       implements Answer {
     static final PreparedSettlement NO_EFFECT = new PreparedSettlement(null, null, null, null);
+
+    PreparedSettlement(SettleDiscrepancy earlier, Operation handOver, RecordLateCash lateCash, Operation voiding) {
+      this(earlier, handOver, lateCash, voiding, null);
+    }
   }
 
   /**

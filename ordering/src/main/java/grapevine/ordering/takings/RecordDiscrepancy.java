@@ -1,4 +1,5 @@
 package grapevine.ordering.takings;
+import grapevine.common.release.FeatureLevel;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
@@ -70,15 +71,19 @@ public record RecordDiscrepancy(
     Bounds.required("by", by, Bounds.ID_CHARS);
   }
 
+  @Override
+  public int level() {
+    return kind == TillLog.Kind.REMOVAL_FROM_OTHERS_SALE ? FeatureLevel.WAITING_REMOVALS : Operation.super.level();
+  }
+
   /**
-   * The command that has stopped the cooking, if this is a void that waits for a manager.
+   * The cancellation or the removal that has stopped the cooking, if this waits for a manager.
    *
    * @param id this discrepancy's
    */
-  Optional<OrderCommand> waitingTap(Hash128 id, OrderAccount sale) {
+  Optional<OrderEvent> waitingTap(Hash128 id, OrderAccount sale) {
     VoidTap waiting = new VoidTap(by, tablet, null, id.base32());
-    return OrderEvent.ofType(OrderCommand.class, sale.operations())
-        .filter(command -> waiting.equals(VoidTap.of(command)))
+    return sale.operations().stream().filter(event -> waiting.equals(VoidTap.of(event)))
         .findFirst();
   }
 }

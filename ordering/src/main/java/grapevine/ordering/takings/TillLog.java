@@ -67,12 +67,13 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
     /** Staff have given money back offline, but the order had changed. */
     VOID_REFUSED,
     SECOND_HAND_OVER,
-    /** This and the next are voids that wait for a manager (T9). */
+    /** This and all below wait for a manager (T9). */
     VOID_OF_OTHERS_SALE,
-    VOID_OF_CLOSED_DAY;
+    VOID_OF_CLOSED_DAY,
+    REMOVAL_FROM_OTHERS_SALE;
 
-    boolean isWaitingVoid() {
-      return this == VOID_OF_OTHERS_SALE || this == VOID_OF_CLOSED_DAY;
+    boolean needsDecision() {
+      return compareTo(VOID_OF_OTHERS_SALE) >= 0;
     }
 
     boolean needsLook() {
@@ -207,7 +208,7 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
             found.kind(),
             Rfc3339.ofMillis(found.atMillis()),
             found.pence(),
-            order.flatMap(it -> found.waitingTap(id, it)).map(OrderCommand::reason).orElse(null),
+            order.flatMap(it -> found.waitingTap(id, it)).map(it -> it.event().reason()).orElse(null),
             found.by(),
             null,
             found.order(),

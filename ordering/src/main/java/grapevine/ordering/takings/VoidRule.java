@@ -1,4 +1,6 @@
 package grapevine.ordering.takings;
+import grapevine.ordering.orders.Order;
+import java.util.concurrent.TimeUnit;
 
 import grapevine.ordering.orders.VoidTap;
 import java.util.Optional;
@@ -6,11 +8,14 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rule T9: says when a tablet's void or cancellation of a paid sale has to wait for a manager. The
- * tap's age is not among the arguments, because the tablet can claim any age.
+ * Rule T9: says when a cook's or a tablet's void, cancellation or removal of dishes has to wait for
+ * a manager. A tablet can claim any age for a tap, so no such claim is enough by itself.
  */
 @NullMarked
 public final class VoidRule {
+  /** The page offers "Undo" for 15 seconds. The rest is for a slow connection. */
+  private static final long UNDO_MILLIS = TimeUnit.SECONDS.toMillis(30);
+
   private VoidRule() {}
 
   /**
@@ -18,19 +23,31 @@ public final class VoidRule {
    *
    * @param soldBy null if the order does not say who has sold it
    * @param isDayClosed whether the sale's day is cashed up when the tap arrives
-   * @param hasPinEnded whether the author's PIN has ended. Anybody can then sign in with that name,
-   *     so the tap is not known to be the seller's
+   * @param isAuthorKnown false if only a tablet says who the author is
    */
   public static Optional<TillLog.Kind> whyItWaits(
-      VoidTap tap, @Nullable String soldBy, boolean isDayClosed, boolean hasPinEnded) {
+      VoidTap tap, @Nullable String soldBy, boolean isDayClosed, boolean isAuthorKnown) {
     if (tap.allowedBy() != null) {
       return Optional.empty();
     }
     if (isDayClosed) {
       return Optional.of(TillLog.Kind.VOID_OF_CLOSED_DAY);
     }
-    return tap.by().equals(soldBy) && !hasPinEnded
+    return tap.by().equals(soldBy) && isAuthorKnown
         ? Optional.empty()
         : Optional.of(TillLog.Kind.VOID_OF_OTHERS_SALE);
+  }
+
+  /**
+   * Whether the tap follows its sale so closely that it needs no PIN. The tap's own time counts
+   * only if the sale arrived with this tap already waiting behind it.
+   */
+  public static boolean isUndo(Order sale, long tappedAtMillis, long arrivedAtMillis) {
+    boolean wasWaitingBehindSale =
+        sale.takenOffline() != null
+            && sale.takenOffline().finished()
+            && sale.events().stream().allMatch(event -> event.at().equals(sale.placedAt()));
+    long atMillis = wasWaitingBehindSale ? tappedAtMillis : arrivedAtMillis;
+    return atMillis - sale.placedAtMillis() <= UNDO_MILLIS;
   }
 }

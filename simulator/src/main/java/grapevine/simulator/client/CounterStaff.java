@@ -1,4 +1,5 @@
 package grapevine.simulator.client;
+import grapevine.ordering.orders.VoidTap;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.DerivedIds;
@@ -64,6 +65,7 @@ final class CounterStaff {
   private final PaymentWorkload workload;
   private final SequentialClient till;
   private final SeededRandom random;
+  private final SeededRandom colleague;
 
   // By order id.
   private final Map<String, ObservedSale> sales = new LinkedHashMap<>();
@@ -75,6 +77,7 @@ final class CounterStaff {
     this.workload = workload;
     this.till = workload.client("till");
     this.random = till.random();
+ this.colleague = random.fork("colleague");
   }
 
   void open() {
@@ -256,15 +259,36 @@ final class CounterStaff {
     String id = seen.id();
     List<RemoveOrderItems.RemainingQuantity> none =
         List.of(new RemoveOrderItems.RemainingQuantity(PIE_LINE, 0));
-    Operation removal =
-        new RemoveOrderItems(id, none, null, workload.nowMillis(), null, null, seen.amendmentIds());
-    sale(id).removed(PIE_LINE, false);
+    long now = workload.nowMillis();
+    RemoveOrderItems removal = new RemoveOrderItems(id, none, null, now, null, null, seen.amendmentIds());
+    String key = "no pie " + id + seen.events().size();
+    if (!colleague.chance(0.4)) {
+      takePieOffSale(hand, key, removal);
+      return;
+    }
+    // T9: a colleague's removal leaves the sale alone, unless a manager then allows it.
+    String discrepancy = DerivedIds.callId(till.name, key).base32();
+    Operation waiting = removal.with(new VoidTap("colleague", null, null, discrepancy), now);
+    VoidTap allowed = new VoidTap("colleague", null, "manager", discrepancy);
+    sale(id).askedToRemove(PIE_LINE);
     workload.later(
         PAUSE_MICROS,
         () ->
             hand.update(
-                request("no pie " + id + seen.events().size(), removal),
-                isDone -> sale(id).removed(PIE_LINE, isDone)));
+                request(key, waiting),
+                isDone -> {
+                  if (isDone && !workload.isOver && colleague.chance(0.4)) {
+                    takePieOffSale(hand, "allow " + key, removal.with(allowed, workload.nowMillis()));
+                  }
+                }));
+  }
+
+  private void takePieOffSale(SequentialClient hand, String key, RemoveOrderItems removal) {
+    ObservedSale sale = sale(removal.orderId());
+    sale.removed(PIE_LINE, false);
+    workload.later(
+        PAUSE_MICROS,
+        () -> hand.update(request(key, removal), isDone -> sale.removed(PIE_LINE, isDone)));
   }
 
   private void refund(Corrections corrections) {

@@ -1,4 +1,6 @@
 package grapevine.simulator.history;
+import java.util.TreeSet;
+import java.util.Set;
 
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.orders.Order;
@@ -24,7 +26,9 @@ public final class ObservedSale {
   private final List<List<PaymentPart>> payments = new ArrayList<>();
   // By line: whether its removal can no longer be lost.
   private final Map<Integer, Boolean> removals = new TreeMap<>();
-  private long tipPence;
+  // The lines whose removal somebody has left to a manager.
+ private final Set<Integer> askedRemovals = new TreeSet<>();
+ private long tipPence;
   private long handedOverMillis = Long.MAX_VALUE;
 
   /**
@@ -71,6 +75,11 @@ public final class ObservedSale {
     removals.merge(line, isPromised, Boolean::logicalOr);
   }
 
+  /** The kitchen may lose this line, but the sale keeps it unless it is also {@link #removed}. */
+  public void askedToRemove(int line) {
+    askedRemovals.add(line);
+  }
+
   public void tipped(long pence) {
     tipPence = pence;
   }
@@ -94,9 +103,10 @@ public final class ObservedSale {
     long pence = order.amendments().size() * addedPence;
     for (int i = 0; i < placed.size(); i++) {
       int line = i;
-      boolean isRemoved =
-          removals.containsKey(line)
-              && (removals.get(line) || order.lines().get(line).quantity() == 0);
+      boolean looksRemoved =
+          order.lines().get(line).quantity() == 0
+              && !(askedRemovals.contains(line) && order.removedDishesCount());
+      boolean isRemoved = removals.containsKey(line) && (removals.get(line) || looksRemoved);
       int quantity = placed.get(line).quantity();
       int left = quantity - less.stream().mapToInt(it -> it.portionsOf(line)).sum();
       pence += isRemoved ? 0 : placed.get(line).linePence() * left / quantity;

@@ -162,10 +162,18 @@ record BlockApi(ClusterEndpointWrapper calls, CallerIds callers) {
         : problem.refused();
   }
 
-  /** Somebody who may still pay online keeps the orders that are paid, or wait for that. */
+  /**
+   * A block takes no money off the books, so paid orders stay. Somebody who may still pay online
+   * also keeps the orders that wait for their payment.
+   */
   private static boolean isEnded(Order order, Block.Mode mode) {
+    if (order.isHidden()) {
+      return mode == Block.Mode.REFUSE;
+    }
     boolean hasLeft = order.status().equals(OrderStatus.OUT_FOR_DELIVERY.publicName());
-    return !hasLeft && (mode == Block.Mode.REFUSE || !(order.isPaid() || order.isHidden()));
+    boolean hasMoney = order.payment() != null && order.payment().onlinePence() > 0;
+    boolean isFree = mode == Block.Mode.ONLINE_ONLY && order.isPaid();
+    return !hasLeft && !hasMoney && !isFree;
   }
 
   private static CompletableFuture<?> end(ApiCallContext call, Order order) {

@@ -30,21 +30,22 @@ import java.util.concurrent.CompletableFuture;
  * that does not exist.
  */
 public final class OrderApi {
+  private static final int DONE = 200;
+  private static final int WAITS_FOR_MANAGER = 202;
+
   private final ClusterEndpointWrapper calls;
 
   private final BodyCache<OrderQuery.FoundOrder> bodies =
       new BodyCache<>(seen -> OrderResponse.of(seen.answer().order(), seen.durability()));
 
   OrderApi(ClusterEndpointWrapper calls) {
-    this.calls = calls;
-  }
+ this.calls = calls; }
 
   void addTo(Router router) {
     router
         .bind("listOrders", this::list, "limit", "cursor")
         .bind("getOrder", calls.endpoint(this::order))
-        .bind("removeOrderItems", calls.write(OrderItemRemovalApi::answer))
-        .bind("failIdCheck", calls.write(OrderItemRemovalApi::failIdCheck))
+        
         .bind("getOrderBasket", this::basket)
         .bind("listRestaurantOrders", this::inbox, "status", "limit", "cursor");
   }
@@ -60,14 +61,25 @@ public final class OrderApi {
 
   /** Replies with the order that the call has just changed. */
   public static CompletableFuture<Reply> changed(ApiCallContext call) {
+    return changed(call, false);
+  }
+
+  /**
+   * @param waits whether the change leaves the order's money to a manager (T9)
+   */
+  public static CompletableFuture<Reply> changed(ApiCallContext call, boolean waits) {
     return call.readBack(query(call))
         .thenApply(
             seen ->
-                Reply.json(200, OrderResponse.changed(seen.answer().order(), seen.durability())));
+                Reply.json(waits ? WAITS_FOR_MANAGER : DONE, OrderResponse.changed(seen.answer().order(), seen.durability())));
   }
 
   public static Reply unchanged(ApiCallContext.QueryResult<OrderQuery.FoundOrder> seen) {
-    return Reply.json(200, OrderResponse.of(seen.answer().order(), seen.durability()));
+    return unchanged(seen, false);
+  }
+
+  static Reply unchanged(ApiCallContext.QueryResult<OrderQuery.FoundOrder> seen, boolean waits) {
+    return Reply.json(waits ? WAITS_FOR_MANAGER : DONE, OrderResponse.of(seen.answer().order(), seen.durability()));
   }
 
   public static RequestRefused refused(ApiCallContext call, Order order, CommandRefusal refusal) {

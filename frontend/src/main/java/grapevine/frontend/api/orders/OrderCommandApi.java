@@ -147,7 +147,7 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
     Order sale = seen.answer().order();
     if (verdict == Verdict.ALREADY_DONE
         || (tap.isOfTablet() && seen.answer().exactStatus().isLost())) {
-      return CompletableFuture.completedFuture(OrderApi.unchanged(seen));
+ return CompletableFuture.completedFuture(OrderApi.unchanged(seen, sale.saleStands()));
     }
     if (verdict != Verdict.LEGAL && !tap.isLate()) {
       throw refusal(ProblemCode.ILLEGAL_MOVE, sale);
@@ -162,17 +162,13 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
                     seen.answer(),
                     OrderCommand.cancelling(sale, reason, authors, call.nowMillis()))
                 : CompletableFuture.failedFuture(refusal(ProblemCode.ILLEGAL_MOVE, sale));
-    CompletableFuture<Void> checked =
-        tap.approval() == null
-            ? CompletableFuture.completedFuture(null)
-            : pins.require(call, tap.approval(), sale.restaurantId());
-    return checked
+    return pins.requireIfGiven(call, tap, sale)
         .thenCompose(done -> new SaleVoid(call, tap, sale, reason).makeOrLeaveToManager(cancel))
         .thenCompose(
             reply ->
                 reply
                     .map(CompletableFuture::completedFuture)
-                    .orElseGet(() -> OrderApi.changed(call)));
+                    .orElseGet(() -> OrderApi.changed(call, true)));
   }
 
   /** Only an operator can change an order that is completed. */

@@ -1,4 +1,10 @@
 package grapevine.frontend.api.orders;
+import grapevine.frontend.http.Router;
+import grapevine.frontend.api.ClusterEndpointWrapper;
+import grapevine.frontend.api.PinCheck;
+import grapevine.frontend.api.Tap;
+import grapevine.ordering.orders.VoidTap;
+import java.util.Optional;
 
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ApiCallContext.QueryResult;
@@ -28,7 +34,7 @@ import java.util.stream.Collectors;
  * order. An operator can also remove dishes from a completed order, to correct it. {@code
  * fail-id-check} removes what is for adults only when the order is handed over.
  */
-final class OrderItemRemovalApi {
+record OrderItemRemovalApi(ClusterEndpointWrapper calls, PinCheck pins) {
   private static final Set<OrderStatus> FROM =
       EnumSet.of(OrderStatus.ACCEPTED, OrderStatus.PREPARING, OrderStatus.READY);
   private static final Set<OrderStatus> AT_HAND_OVER =
@@ -56,16 +62,18 @@ final class OrderItemRemovalApi {
     }
   }
 
-  private OrderItemRemovalApi() {}
+  void addTo(Router router) {
+    router.bind("removeOrderItems", calls.write(this::answer)).bind("failIdCheck", calls.write(this::failIdCheck));
+  }
 
-  static CompletableFuture<Reply> answer(ApiCallContext call) {
+  private CompletableFuture<Reply> answer(ApiCallContext call) {
     Body body = call.body(Body.class);
     OrderQuery.GetOrder order = OrderApi.query(call);
     return ReadRetry.ask(call, order, found -> found.exactStatus() == OrderStatus.PLACED)
         .thenCompose(seen -> shorten(call, body, seen));
   }
 
-  private static CompletableFuture<Reply> shorten(
+  private CompletableFuture<Reply> shorten(
       ApiCallContext call, Body body, QueryResult<OrderQuery.FoundOrder> seen) {
     OrderQuery.FoundOrder found = seen.answer();
     Order order = found.order();
@@ -76,7 +84,7 @@ final class OrderItemRemovalApi {
     requireLines(body, order);
     OrderContents after = OrderContents.of(order).withLeft(body.left());
     if (after.lines().equals(order.lines())) {
-      return CompletableFuture.completedFuture(OrderApi.unchanged(seen));
+ return unchanged(seen);
     }
     if (isCorrection) {
       new CommandBody(body, body.reason(), null).requireReason();
@@ -97,11 +105,12 @@ final class OrderItemRemovalApi {
             isCorrection ? true : null,
             null,
             order.amendmentIds());
-    return OrderCommandApi.send(call, "shorten", body, facts, isCorrection ? order : null)
-        .thenCompose(durability -> OrderApi.changed(call));
+    return isCorrection
+        ? OrderCommandApi.send(call, "shorten", body, facts, order).thenCompose(durability -> OrderApi.changed(call))
+        : remove(call, "shorten", body, facts, order, after);
   }
 
-  static CompletableFuture<Reply> failIdCheck(ApiCallContext call) {
+  private CompletableFuture<Reply> failIdCheck(ApiCallContext call) {
     NoFields body = JsonBody.readOr(call.request(), NoFields.class, new NoFields());
     return ReadRetry.ask(call, OrderApi.query(call), OrderItemRemovalApi::isBeforeHandOver)
         .thenCompose(seen -> removeAdultsOnly(call, body, seen));
@@ -111,7 +120,7 @@ final class OrderItemRemovalApi {
     return !found.exactStatus().isFinal() && !AT_HAND_OVER.contains(found.exactStatus());
   }
 
-  private static CompletableFuture<Reply> removeAdultsOnly(
+  private CompletableFuture<Reply> removeAdultsOnly(
       ApiCallContext call, NoFields body, QueryResult<OrderQuery.FoundOrder> seen) {
     OrderQuery.FoundOrder found = seen.answer();
     Order order = found.order();
@@ -121,14 +130,15 @@ final class OrderItemRemovalApi {
       throw OrderCommandApi.refusal(ProblemCode.NOT_ALLOWED, order);
     }
     if (!order.hasAdultsOnly()) {
-      return CompletableFuture.completedFuture(OrderApi.unchanged(seen));
+ return unchanged(seen);
     }
     if (!AT_HAND_OVER.contains(found.exactStatus())) {
       throw isBeforeHandOver(found)
           ? OrderCommandApi.tooEarly(order, OrderStatus.READY)
           : OrderCommandApi.refusal(ProblemCode.ILLEGAL_MOVE, order);
     }
-    if (OrderContents.of(order).withoutAdultsOnly().subtotalPence() == 0) {
+    OrderContents after = OrderContents.of(order).withoutAdultsOnly();
+ if (after.subtotalPence() == 0) {
       throw Problem.of(
               ProblemCode.ILLEGAL_MOVE,
               "Everything in this order is for adults only. Cancel the order, or report that it could not be delivered.")
@@ -136,8 +146,33 @@ final class OrderItemRemovalApi {
           .refused();
     }
     RemoveOrderItems facts = RemoveOrderItems.failedIdCheck(order.id(), by, call.nowMillis());
-    return OrderCommandApi.send(call, "fail-id-check", body, facts, null)
-        .thenCompose(durability -> OrderApi.changed(call));
+    return remove(call, "fail-id-check", body, facts, order, after);
+  }
+
+  /** A repeated request must hear again that the dishes are still in the sale. */
+  private static CompletableFuture<Reply> unchanged(QueryResult<OrderQuery.FoundOrder> seen) {
+    return CompletableFuture.completedFuture(OrderApi.unchanged(seen, seen.answer().order().removedDishesCount()));
+  }
+
+  /** The kitchen loses the dishes at once, also if their money has to wait for a manager (T9). */
+  private CompletableFuture<Reply> remove(
+      ApiCallContext call, String word, Object body, RemoveOrderItems removal, Order order, OrderContents after) {
+    return waitingTap(call, order, order.totalPence() - after.totalPence())
+        .thenCompose(
+            waiting -> {
+              RemoveOrderItems facts = waiting.map(tap -> removal.with(tap, removal.atMillis())).orElse(removal);
+              return OrderCommandApi.send(call, word, body, facts, null)
+                  .thenCompose(durability -> OrderApi.changed(call, waiting.isPresent()));
+            });
+  }
+
+  private CompletableFuture<Optional<VoidTap>> waitingTap(ApiCallContext call, Order order, long pence) {
+    if (!order.isPaidSale()) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+    return Tap.of(call, order.restaurantId())
+        .thenCompose(tap -> pins.requireIfGiven(call, tap, order).thenApply(checked -> tap))
+        .thenCompose(tap -> new SaleVoid(call, tap, order, null).leaveRemovalToManager(pence));
   }
 
   private static void requireLines(Body body, Order order) {

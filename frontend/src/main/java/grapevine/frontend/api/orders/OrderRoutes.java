@@ -28,7 +28,9 @@ public final class OrderRoutes {
     router.bind("placeOrder", calls.firstWrite(placing::answer));
     router.bind("amendOrder", calls.write(new AmendmentApi(openData, addresses)::answer));
     new OrderApi(calls).addTo(router);
-    new OrderCommandApi(calls, new PinCheck(guests)).addTo(router);
+    PinCheck pins = new PinCheck(guests);
+    new OrderCommandApi(calls, pins).addTo(router);
+    new OrderItemRemovalApi(calls, pins).addTo(router);
     new StaffOrderApi(calls, placing, openData).addTo(router);
     new CallerApi(calls, callers).addTo(router);
     new BlockApi(calls, callers).addTo(router);

@@ -1,10 +1,12 @@
 package grapevine.frontend.api.orders;
 
 import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.Tap;
-import grapevine.ordering.accounts.Session;
-import grapevine.ordering.accounts.StaffRole;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.PaymentPart;
@@ -19,7 +21,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies {@link VoidRule} to one void or cancellation of a paid sale (T9).
+ * Applies {@link VoidRule} to one request that takes money off a paid sale: a void, a cancellation
+ * or a removal of dishes (T9).
  *
  * @param tap its PIN, if it has one, must have been checked
  */
@@ -36,23 +39,62 @@ public record SaleVoid(ApiCallContext call, Tap tap, Order sale, @Nullable Strin
 
   /** Makes the void and gives its result, or leaves the tap to a manager and gives nothing. */
   public <T> CompletableFuture<Optional<T>> makeOrLeaveToManager(Effect<T> effect) {
-    Tap.Approval approval = tap.approval();
-    VoidTap authors =
-        new VoidTap(tap.author(), tap.tablet(), approval == null ? null : approval.manager(), null);
-    if (!tap.isOfTablet() && !isCookAtAPage()) {
-      return effect.make(authors, false).thenApply(Optional::of);
-    }
-    return hasPinEnded().thenCompose(hasPinEnded -> byTheRule(authors, hasPinEnded, effect));
+    return isManagerLoggedIn()
+        .thenCompose(
+            isManager ->
+                isManager
+                    ? effect
+                        .make(new VoidTap(tap.author(), null, null, null), false)
+                        .thenApply(Optional::of)
+                    : staff().thenCompose(staff -> byTheRule(staff, effect)));
+  }
+
+  /**
+   * Lists a removal of dishes for a manager if it needs one. A removal moves no cash, so it does
+   * not matter whether the day is cashed up.
+   *
+   * @param pence what the removal would take off the sale
+   * @return the tap with which the removal has to wait; empty if it may take effect at once
+   */
+  CompletableFuture<Optional<VoidTap>> leaveRemovalToManager(long pence) {
+    return isManagerLoggedIn()
+        .thenCompose(
+            isManager ->
+                isManager
+                    ? CompletableFuture.completedFuture(true)
+                    : staff().thenApply(this::mayRemove))
+        .thenCompose(
+            isAllowed ->
+                isAllowed
+                    ? CompletableFuture.completedFuture(Optional.empty())
+                    : listRemoval(pence).thenApply(Optional::of));
+  }
+
+  /** A manager who sends the log of a removed tablet does not thereby allow what is in it. */
+  private CompletableFuture<Boolean> isManagerLoggedIn() {
+    String restaurantId = sale.restaurantId();
+    return tap.isOfTablet()
+        ? CompletableFuture.completedFuture(false)
+        : call.ask(new AccountQuery.GetOwner(restaurantId))
+            .thenApply(
+                owner ->
+                    call.viewer().may(Permission.MANAGE, restaurantId, owner.answer().accountId()));
+  }
+
+  private CompletableFuture<TabletQuery.FoundTablets> staff() {
+    return call.ask(new TabletQuery.GetTablets(sale.restaurantId()))
+        .thenApply(seen -> seen.answer());
   }
 
   private <T> CompletableFuture<Optional<T>> byTheRule(
-      VoidTap authors, boolean hasPinEnded, Effect<T> effect) {
+      TabletQuery.FoundTablets staff, Effect<T> effect) {
+    VoidTap authors = authors(staff);
     return call.ask(new LedgerQuery.GetCashUpTime(sale.restaurantId(), sale.soldAtMillis()))
         .thenCompose(
             seen -> {
               boolean isDayClosed = seen.answer().atMillis() != null;
               Optional<TillLog.Kind> why =
-                  VoidRule.whyItWaits(authors, sale.soldBy(), isDayClosed, hasPinEnded);
+                  VoidRule.whyItWaits(authors, sale.soldBy(), isDayClosed, isAuthorKnown(staff));
               if (why.isPresent()) {
                 return leaveToManager(why.get()).thenApply(recorded -> Optional.<T>empty());
               }
@@ -62,28 +104,29 @@ public record SaleVoid(ApiCallContext call, Tap tap, Order sale, @Nullable Strin
             });
   }
 
-  /**
-   * The author's PIN does not matter if a manager allows the void, or if the author is logged in
-   * and so has shown a password.
-   */
-  private CompletableFuture<Boolean> hasPinEnded() {
-    if (tap.approval() != null || tap.author().equals(call.viewer().accountId())) {
-      return CompletableFuture.completedFuture(false);
-    }
-    return call.ask(new TabletQuery.GetTablets(sale.restaurantId()))
-        .thenApply(
-            seen ->
-                seen.answer().people().stream()
-                    .anyMatch(it -> it.id().equals(tap.author()) && it.pinEnded() != null));
+  private boolean mayRemove(TabletQuery.FoundTablets staff) {
+    return staff.hasNoColleague(sale.soldBy())
+        || VoidRule.whyItWaits(authors(staff), sale.soldBy(), false, isAuthorKnown(staff))
+            .isEmpty();
   }
 
-  /**
-   * Otherwise a cook could avoid the rule by logging in. Only the sessions of our pages record when
-   * the password was entered.
-   */
-  private boolean isCookAtAPage() {
-    return call.viewer().jobs().get(sale.restaurantId()) == StaffRole.COOK
-        && call.customer().session().map(Session::authenticatedAtMillis).isPresent();
+  /** A manager's PIN allows the tap. The seller's PIN only proves whose tap it is. */
+  private VoidTap authors(TabletQuery.FoundTablets staff) {
+    Tap.Approval approval = tap.approval();
+    if (approval == null) {
+      return new VoidTap(tap.author(), tap.tablet(), null, null);
+    }
+    return staff.canApprove(approval.manager())
+        ? new VoidTap(tap.author(), tap.tablet(), approval.manager(), null)
+        : new VoidTap(approval.manager(), tap.tablet(), null, null);
+  }
+
+  /** A tablet can name any author, so its word alone is enough only in the last two cases. */
+  private boolean isAuthorKnown(TabletQuery.FoundTablets staff) {
+    return !tap.isOfTablet()
+        || tap.approval() != null
+        || staff.hasNoColleague(sale.soldBy())
+        || VoidRule.isUndo(sale, tap.atMillis(), call.nowMillis());
   }
 
   /** Nobody looks at a closed day again, so today's list has to show that it has changed. */
@@ -99,11 +142,26 @@ public record SaleVoid(ApiCallContext call, Tap tap, Order sale, @Nullable Strin
         .recordWaitingVoid(kind, paidPence())
         .thenCompose(
             id -> {
-              VoidTap waiting = new VoidTap(tap.author(), tap.tablet(), null, id.base32());
               Hash128 callId = Hash128.ofText("grapevine/waiting-void/1", id.hex());
               return call.update(
-                  callId, callId, OrderCommand.cancelling(sale, reason, waiting, call.nowMillis()));
+                  callId,
+                  callId,
+                  OrderCommand.cancelling(sale, reason, waitingFor(id), call.nowMillis()));
             });
+  }
+
+  private CompletableFuture<VoidTap> listRemoval(long pence) {
+    if (call.level() < FeatureLevel.WAITING_REMOVALS) {
+      throw ProblemCode.NOT_ALLOWED.refused(
+          "No dish was removed. Until the upgrade is finished, the seller or a manager has to do this, with a PIN or a login.");
+    }
+    return discrepancies()
+        .recordWaitingVoid(TillLog.Kind.REMOVAL_FROM_OTHERS_SALE, pence)
+        .thenApply(this::waitingFor);
+  }
+
+  private VoidTap waitingFor(Hash128 discrepancy) {
+    return new VoidTap(tap.author(), tap.tablet(), null, discrepancy.base32());
   }
 
   private long paidPence() {

@@ -1,4 +1,5 @@
 package grapevine.frontend.api.payments;
+import java.util.Optional;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
@@ -61,12 +62,12 @@ record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
   private record Command(Correction request, Order order, Tap tap) {
     /** The money has been given back, and nobody is there to hear a refusal (T6). */
     boolean isLateVoid() {
-      return request instanceof Correction.Voiding && tap.isFromLog() && tap.isLate();
+      return isVoid() && tap.isFromLog() && tap.isLate();
     }
 
-    boolean isUnderVoidRule() {
-      return request instanceof Correction.Voiding && tap.isOfTablet();
-    }
+    boolean isVoid() {
+ return request instanceof Correction.Voiding;
+ }
 
     Discrepancies discrepancies(ApiCallContext call) {
       return new Discrepancies(call, tap, order.restaurantId(), order.id());
@@ -86,18 +87,22 @@ record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
   private CompletableFuture<Reply> answer(ApiCallContext call, Class<? extends Correction> type) {
     return command(call, call.body(type))
         .thenCompose(command -> allowed(call, command).thenCompose(ready -> make(call, command, 0)))
-        .thenCompose(done -> OrderApi.changed(call));
+.thenCompose(waits -> OrderApi.changed(call, waits));
   }
 
-  /** Every try has its own call id, which is the same when the client repeats the request. */
-  private static CompletableFuture<Void> make(ApiCallContext call, Command command, int tries) {
+  /**
+   * Every try has its own call id, which is the same when the client repeats the request.
+   *
+   * @return true if the command is a void that waits for a manager
+   */
+  private static CompletableFuture<Boolean> make(ApiCallContext call, Command command, int tries) {
     Correction request = command.request;
     Hash128 callId = tries == 0 ? call.callId() : call.callIdOfStep("try " + tries);
     return prepare(call, command, call.callId().hex())
         .thenCompose(
             prepared ->
                 prepared.update() == null
-                    ? CompletableFuture.completedFuture(ForcedResult.DONE)
+                    ? CompletableFuture.completedFuture(Optional.of(ForcedResult.DONE))
                     : carryOut(
                         call,
                         command,
@@ -106,34 +111,37 @@ record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
                             call.force(callId, call.requestHash(call.salted(request)), update)
                                 .thenApply(ApiCallContext.ForcedOutcome::result)))
         .thenCompose(
-            result -> {
-              // If the day was cashed up just now, the second try leaves the void to a manager.
+            outcome -> {
+ if (outcome.isEmpty()) {
+ return CompletableFuture.completedFuture(true);
+ }
+ ForcedResult result = outcome.get();
+ // If the day was cashed up just now, the second try leaves the void to a manager.
               boolean hasJustClosed =
                   result instanceof ForcedResult.Superseded
                       && tries == 0
-                      && command.isUnderVoidRule();
-              if (hasJustClosed || CorrectionRules.isRetried(request, result, tries)) {
+                      && command.isVoid();
+ if (hasJustClosed || CorrectionRules.isRetried(request, result, tries)) {
                 return make(call, command, tries + 1);
               }
               requireDone(call, command.order, request, result);
-              return CompletableFuture.completedFuture(null);
+ return CompletableFuture.completedFuture(false);
             });
   }
 
-  /** A void names the author of its tap, who need not be the caller. */
-  private static CompletableFuture<ForcedResult> carryOut(
+  /** A void names the author of its tap, who need not be the caller. Empty if it has to wait. */
+ private static CompletableFuture<Optional<ForcedResult>> carryOut(
       ApiCallContext call,
       Command command,
       Operation update,
       Function<Operation, CompletableFuture<ForcedResult>> force) {
     if (!(update instanceof CorrectPayments plain) || plain.voidedBy() == null) {
-      return force.apply(update);
+      return force.apply(update).thenApply(Optional::of);
     }
 
     return new SaleVoid(call, command.tap, command.order, plain.reason())
         .makeOrLeaveToManager(
-            (authors, isDayClosed) -> force.apply(plain.madeBy(authors, isDayClosed)))
-        .thenApply(result -> result.orElse(ForcedResult.DONE));
+            (authors, isDayClosed) -> force.apply(plain.madeBy(authors, isDayClosed)));
   }
 
   private static void requireDone(
@@ -246,22 +254,19 @@ record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
   }
 
   /**
-   * Whoever has made a sale may void it, and a manager's PIN allows anything on a tablet. A tablet
-   * may tap any void, because {@link SaleVoid} leaves it to a manager if need be.
+   * A manager's PIN allows anything on a tablet. Every cook may ask for any void, because {@link
+   * SaleVoid} leaves it to a manager if need be.
    */
   private CompletableFuture<Void> allowed(ApiCallContext call, Command command) {
     String restaurantId = command.order.restaurantId();
-    Tap.Approval approval = command.tap.approval();
-    if (approval != null) {
-      return pins.require(call, approval, restaurantId);
+    if (command.isVoid()) {
+      return CallerPermissions.require(call, Permission.COOK, restaurantId)
+          .thenCompose(isStaff -> pins.requireIfGiven(call, command.tap, command.order));
     }
-    boolean isOwnSale =
-        command.request instanceof Correction.Voiding
-            && command.tap.author().equals(command.order.soldBy());
-    return CallerPermissions.require(
-        call,
-        isOwnSale || command.isUnderVoidRule() ? Permission.COOK : Permission.MANAGE,
-        restaurantId);
+    Tap.Approval approval = command.tap.approval();
+    return approval == null
+        ? CallerPermissions.require(call, Permission.MANAGE, restaurantId)
+        : pins.require(call, approval, restaurantId);
   }
 
   private static CompletableFuture<Order> order(ApiCallContext call) {

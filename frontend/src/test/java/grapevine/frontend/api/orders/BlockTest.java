@@ -9,6 +9,7 @@ import grapevine.common.security.ClusterKey;
 import grapevine.common.security.GuestIdSigner;
 import grapevine.common.upkeep.TrustedDate;
 import grapevine.frontend.fake.HttpAnswer;
+import grapevine.frontend.fake.OnlinePayments;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Shop;
@@ -90,6 +91,19 @@ class BlockTest {
 
     assertThat(prankster.get("/v1/orders/" + online).text("status")).isEqualTo("REJECTED");
     assertThat(shop.order(prankster, NUMBER, 1, "ONLINE").refusal()).isEqualTo(BLOCKED);
+  }
+
+  @Test
+  void refusing_somebody_leaves_their_paid_order_open() {
+    OnlinePayments payments = new OnlinePayments(frontEnd);
+    shop.takePaymentsOnline("['CASH','ONLINE']");
+    String paid = Shop.done(shop.order(shop.guest(), NUMBER, 1, "ONLINE")).path("id").asText();
+    payments.run();
+    payments.provider().pay(payments.statement(paid).checkoutId());
+    payments.ask(paid);
+
+    assertThat(block(paid, "{'mode':'REFUSE'}").at("/keptOrderIds/0").asText()).isEqualTo(paid);
+    assertThat(shop.openOrders()).containsExactly(paid);
   }
 
   @Test

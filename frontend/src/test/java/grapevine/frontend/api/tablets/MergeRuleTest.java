@@ -1,4 +1,5 @@
 package grapevine.frontend.api.tablets;
+import static grapevine.frontend.api.tablets.TwoTablets.waiting;
 
 import static grapevine.frontend.api.tablets.TwoTablets.by;
 import static grapevine.frontend.fake.Shop.done;
@@ -191,7 +192,7 @@ class MergeRuleTest {
     String undone = two.sell(by("kim", 15));
     for (String sale : List.of(undone, before)) {
       assertThat(
-              done(two.tap(two.counter, by("kim", 14), sale + "/void", "{'reason':'Undone'}"))
+              waiting(two.tap(two.counter, by("kim", 14), sale + "/void", "{'reason':'Undone'}"))
                   .path("status")
                   .asText())
           .isEqualTo("CANCELLED");

@@ -1,4 +1,5 @@
 package grapevine.frontend.api.tablets;
+import static grapevine.frontend.api.tablets.TwoTablets.waiting;
 
 import static grapevine.frontend.api.tablets.TwoTablets.bearer;
 import static grapevine.frontend.api.tablets.TwoTablets.by;
@@ -118,7 +119,7 @@ class TabletTest {
   void t3_a_cooks_pin_and_a_short_pin_allow_nothing() {
     setPin("kim", "402917");
     setPin("mia", "4029");
-    String sale = two.sell(by("kim", 0));
+ String sale = two.sell(by("lee", 0));
 
     assertThat(refund(sale, "kim", "402917").text("detail")).contains("owner or a manager");
     assertThat(refund(sale, "mia", "4029").text("detail")).contains("six digits");
@@ -186,9 +187,7 @@ class TabletTest {
   void t4_a_void_names_its_author_whoever_sends_it() {
     String sale = two.sell(by("kim", 9));
 
-    done(
-        frontEnd.post(
-            sale + "/void",
+ waiting(frontEnd.post(sale + "/void",
             "{\"reason\":\"Wrong\"}",
             "Authorization",
             two.shop.owner(),
@@ -197,7 +196,7 @@ class TabletTest {
             "Grapevine-Tap",
             by("kim", 8).replace('\'', '"')));
 
-    assertThat(two.listed()).containsExactly("VOID 600 kim");
+    assertThat(two.listed()).containsExactly("VOID_OF_OTHERS_SALE 600 kim");
   }
 
   @Test

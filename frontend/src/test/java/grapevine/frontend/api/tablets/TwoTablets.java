@@ -1,4 +1,5 @@
 package grapevine.frontend.api.tablets;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import static grapevine.frontend.fake.Shop.done;
 
@@ -61,6 +62,12 @@ final class TwoTablets {
   /** The header of a tap that is so many minutes old. */
   static String by(String author, long minutes) {
     return "{'author':'%s','agoMillis':%d}".formatted(author, minutes * 60_000);
+  }
+
+  /** The order, after a request that has left its money to a manager. */
+  static JsonNode waiting(HttpAnswer answer) {
+    assertThat(answer.status()).as(answer.json().toString()).isEqualTo(202);
+    return answer.json();
   }
 
   HttpAnswer tap(JsonNode tablet, String tap, String path, String body) {

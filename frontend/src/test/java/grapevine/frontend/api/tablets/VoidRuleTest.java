@@ -1,14 +1,16 @@
 package grapevine.frontend.api.tablets;
 
 import static grapevine.frontend.api.tablets.TwoTablets.by;
+import static grapevine.frontend.api.tablets.TwoTablets.waiting;
 import static grapevine.frontend.fake.Shop.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
-import grapevine.ordering.accounts.Role;
-import grapevine.ordering.accounts.Session;
+import grapevine.ordering.accounts.SetStaffRole;
+import grapevine.ordering.accounts.StaffRole;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -28,6 +30,8 @@ class VoidRuleTest {
   private static final String LEE_WITH_MIAS_PIN =
       "{'author':'lee','approver':'mia','pin':'402917'}";
 
+  private static final String KIM_WITH_PIN = "{'author':'kim','pin':'8052'}";
+
   @RegisterExtension final RunningFrontEnd frontEnd = new RunningFrontEnd();
   private TwoTablets two;
   private String today;
@@ -42,31 +46,82 @@ class VoidRuleTest {
     frontEnd.advance(Duration.ofMinutes(30));
   }
 
-  @Test
-  void t9_a_void_in_the_name_of_a_seller_whose_pin_has_ended_waits_until_a_new_pin_is_chosen() {
+  @ParameterizedTest
+  @ValueSource(strings = {"void", "cancel"})
+  void t9_the_sellers_name_without_a_pin_proves_nothing_whatever_age_the_tap_claims(
+      String command) {
+    assertThat(waiting(tap(by("kim", 30), command)).at("/authors/saleStands").asBoolean()).isTrue();
+
     done(two.person("kim").put("/v1/pin", "{'pin':'8052'}"));
-    done(two.person("kim").delete("/v1/sessions/others"));
+    sale = two.sell(by("kim", 1));
+    waiting(tap(by("kim", 1), command));
 
-    assertThat(done(tap(by("kim", 0), "void")).at("/authors/saleStands").asBoolean()).isTrue();
-    assertThat(two.shop.get("/tablets").at("/people/0/pinEnded").asBoolean()).isTrue();
-
-    done(two.person("kim").put("/v1/pin", "{'pin':'6193'}"));
-    sale = two.sell(by("kim", 0));
-    assertThat(done(tap(by("kim", 0), "void")).at("/authors/saleStands").asBoolean()).isFalse();
+    assertThat(ledger(today).at("/totals/grossPence").asInt()).isEqualTo(1200);
   }
 
   @Test
-  void t9_a_cook_cannot_avoid_the_rule_by_logging_in_on_a_page() {
-    long now = frontEnd.nowMillis();
-    Session page =
-        new Session("s-page", "lee", "lee", Role.CUSTOMER, "lee", now, now + 60_000, null, now);
+  void t9_a_sellers_pin_that_is_wrong_or_has_ended_allows_nothing() {
+    done(two.person("kim").put("/v1/pin", "{'pin':'8052'}"));
+    assertThat(tap(KIM_WITH_PIN.replace("8052", "8053"), "void").text("detail"))
+        .contains("PIN is wrong");
 
-    HttpAnswer cancelled =
-        frontEnd.post(
-            sale + "/cancel", "{}", "Authorization", frontEnd.bearer(page), "Idempotency-Key", "c");
+    done(two.person("kim").delete("/v1/sessions/others"));
 
-    assertThat(done(cancelled).at("/authors/saleStands").asBoolean()).isTrue();
+    assertThat(tap(KIM_WITH_PIN, "void").status()).isEqualTo(403);
+    assertThat(two.shop.get("/tablets").at("/people/0/pinEnded").asBoolean()).isTrue();
+  }
+
+  @Test
+  void t9_the_seller_needs_no_pin_to_undo_a_sale_also_offline() {
+    sale = two.sell(by("kim", 0));
+    frontEnd.advance(Duration.ofSeconds(15));
+    done(tap(by("kim", 0), "void"));
+
+    sale =
+        "/v1/orders/"
+            + two.sell(by("kim", 20), two.sale().put("finished", true)).path("id").asText();
+    done(tap(by("kim", 20), "void"));
+
+    assertThat(two.listed()).containsExactly("VOID 600 kim", "VOID 600 kim");
+  }
+
+  @Test
+  void t9_an_offline_void_that_is_no_undo_waits() {
+    sale =
+        "/v1/orders/"
+            + two.sell(by("kim", 20), two.sale().put("finished", true)).path("id").asText();
+
+    waiting(tap(by("kim", 19), "void"));
+  }
+
+  @Test
+  void t9_somebody_who_works_alone_needs_no_pin() {
+    for (String name : List.of("kim", "lee", "mia")) {
+      frontEnd.cluster().force(new SetStaffRole(two.shop.id(), name, StaffRole.DRIVER));
+    }
+    JsonNode people =
+        done(two.report(two.kitchen, "{'after':0,'through':0,'last':0,'sales':[]}")).path("people");
+    assertThat(people).hasSize(1);
+    String owner = people.at("/0/id").asText();
+    ObjectNode twoPies = two.sale();
+    ((ObjectNode) twoPies.at("/counter/lines/0")).put("quantity", 2);
+    sale = "/v1/orders/" + two.sell(by(owner, 10), twoPies).path("id").asText();
+
+    done(two.tap(two.kitchen, "{}", sale + "/shorten", "{'lines':[{'line':0,'quantity':1}]}"));
+    done(tap(by(owner, 5), "void"));
+
+    assertThat(ledger(today).findValue("discrepancy")).isNull();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"void", "cancel"})
+  void t9_a_cook_cannot_avoid_the_rule_by_logging_in(String command) {
+    JsonNode order = waiting(two.person("lee").post(sale + "/" + command, REASON));
+
+    assertThat(order.at("/authors/saleStands").asBoolean()).isTrue();
     assertThat(two.listed()).containsExactly("VOID_OF_OTHERS_SALE 600 lee");
+    assertThat(ledger(today).at("/totals/grossPence").asInt()).isEqualTo(600);
+    waiting(two.person("lee").post(sale + "/cancel", REASON));
   }
 
   @ParameterizedTest
@@ -76,7 +131,7 @@ class VoidRuleTest {
     cashUp();
     frontEnd.advance(Duration.ofMinutes(5));
 
-    JsonNode order = done(tap(by("kim", minutes), command));
+    JsonNode order = waiting(tap(by("kim", minutes), command));
 
     assertThat(order.path("status").asText()).isEqualTo("CANCELLED");
     assertThat(order.at("/authors/saleStands").asBoolean()).isTrue();
@@ -93,7 +148,7 @@ class VoidRuleTest {
   void t8_the_manager_and_not_the_tap_says_which_till_the_cash_has_left(
       String decision, int closedTill, int nextTakings, int nextTill) {
     cashUp();
-    done(tap(by("kim", 20), "void"));
+    waiting(tap(by("kim", 20), "void"));
 
     done(decide(0, decision));
 
@@ -104,7 +159,7 @@ class VoidRuleTest {
   @ParameterizedTest
   @ValueSource(strings = {"void", "cancel"})
   void t9_the_cooking_of_another_persons_sale_stops_and_its_money_waits(String command) {
-    done(tap(by("lee", 0), command));
+    waiting(tap(by("lee", 0), command));
 
     assertThat(two.shop.get("/orders").path("items")).isEmpty();
     assertThat(two.listed()).containsExactly("VOID_OF_OTHERS_SALE 600 lee");
@@ -123,7 +178,7 @@ class VoidRuleTest {
       String command) {
     two.person("kim").work(idOfSale(), "prepare", "ready", "collect");
 
-    assertThat(done(tap(by("lee", 5), command)).path("status").asText()).isEqualTo("COMPLETED");
+    assertThat(waiting(tap(by("lee", 5), command)).path("status").asText()).isEqualTo("COMPLETED");
 
     assertThat(two.listed()).containsExactly("VOID_OF_OTHERS_SALE 600 lee");
     String report = "{'after':0,'through':1,'last':1,'sales':[{'orderId':'%s','voided':true}]}";
@@ -135,8 +190,8 @@ class VoidRuleTest {
 
   @Test
   void t8_two_voids_that_arrived_before_the_cash_up_take_the_cash_once_from_that_till() {
-    done(tap(by("lee", 0), "cancel"));
-    done(tap(by("lee", 0), "void"));
+    waiting(tap(by("lee", 0), "cancel"));
+    waiting(tap(by("lee", 0), "void"));
     cashUp();
 
     done(decide(0, "VOIDED_BEFORE_CASH_UP"));
@@ -147,8 +202,10 @@ class VoidRuleTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"void", "cancel"})
-  void t9_a_seller_needs_nobody_on_an_open_day(String command) {
-    assertThat(authorsIn(done(tap(by("kim", 5), command)))).isEqualTo("kim kim Kitchen -");
+  void t9_a_seller_with_a_pin_needs_nobody_on_an_open_day(String command) {
+    done(two.person("kim").put("/v1/pin", "{'pin':'8052'}"));
+
+    assertThat(authorsIn(done(tap(KIM_WITH_PIN, command)))).isEqualTo("kim kim Kitchen -");
 
     assertThat(ledger(today).at("/totals/grossPence").asInt()).isZero();
     assertThat(ledger(today).findValue("discrepancy")).isNull();
@@ -192,7 +249,7 @@ class VoidRuleTest {
     assertThat(tap(LEE_WITH_MIAS_PIN.replace("402917", "402918"), command).text("detail"))
         .contains("PIN is wrong");
 
-    done(tap("{'author':'mia','approver':'mia'}", command));
+    waiting(tap("{'author':'mia','approver':'mia'}", command));
 
     assertThat(two.listed()).containsExactly("VOID_OF_OTHERS_SALE 600 mia");
   }
@@ -200,7 +257,7 @@ class VoidRuleTest {
   @Test
   void t9_the_log_of_a_removed_tablet_gets_no_rights_from_the_manager_who_sends_it_twice() {
     for (int tries = 0; tries < 2; tries++) {
-      done(
+      waiting(
           frontEnd.post(
               sale + "/void",
               REASON.replace('\'', '"'),
@@ -219,7 +276,7 @@ class VoidRuleTest {
   @CsvSource({"VOIDED, 600, -600", "VOIDED_BEFORE_CASH_UP, 0, 0"})
   void t8_the_manager_also_chooses_the_till_for_a_tap_that_came_before_the_cash_up(
       String decision, int closedTill, int nextTill) {
-    done(tap(by("lee", 0), "void"));
+    waiting(tap(by("lee", 0), "void"));
     cashUp();
 
     done(decide(0, decision));
@@ -229,7 +286,7 @@ class VoidRuleTest {
 
   @Test
   void t9_the_exports_name_nobody_as_the_voider_of_a_sale_that_stands() throws IOException {
-    done(tap(by("lee", 0), "void"));
+    waiting(tap(by("lee", 0), "void"));
     done(decide(0, "SALE_STANDS"));
 
     assertThat(two.person("mia").rows(two.at + "/orders/export"))
@@ -239,7 +296,7 @@ class VoidRuleTest {
 
   @Test
   void t9_a_decision_that_cannot_be_carried_out_says_why_and_leaves_the_tap_listed() {
-    done(tap(by("lee", 0), "void"));
+    waiting(tap(by("lee", 0), "void"));
     done(two.person("mia").post(sale + "/refunds", "{'pence':100,'reason':'Cold'}"));
 
     assertThat(decide(0, "VOIDED").text("detail")).contains("has a refund");
@@ -251,13 +308,11 @@ class VoidRuleTest {
   }
 
   @Test
-  void t9_a_programs_calls_work_as_released_and_are_named() {
-    assertThat(two.person("lee").post(sale + "/void", REASON).status()).isEqualTo(403);
-
-    JsonNode order = done(two.person("lee").post(sale + "/cancel", REASON));
+  void t9_a_seller_who_is_logged_in_needs_nobody_and_is_named() {
+    JsonNode order = done(two.person("kim").post(sale + "/cancel", REASON));
 
     assertThat(order.at("/balance/overpaidPence").asInt()).isEqualTo(600);
-    assertThat(authorsIn(order)).isEqualTo("kim lee - -");
+    assertThat(authorsIn(order)).isEqualTo("kim kim - -");
     cashUp();
     assertThat(two.person("mia").post(sale + "/void", REASON).code()).isEqualTo("DAY_CLOSED");
   }

@@ -110,7 +110,15 @@ public final class RatisForcedLog implements ForcedLog {
       machine.attach(snapshots);
       dispatcher =
           new RpcDispatcher(
-              me, server, snapshots, rpcClient, transport, proposals, watch, this::wake);
+              me,
+              division,
+              settings.electionMax(),
+              snapshots,
+              rpcClient,
+              transport,
+              proposals,
+              watch,
+              this::wake);
       startingVoter = new StartingVoter(division, rpcClient, transport);
       voters = new VoterChanges(server, division, proposer, settings.electionMin());
       purge = new LogPurge(files, division, machine, voters, this::fill);
@@ -465,6 +473,7 @@ public final class RatisForcedLog implements ForcedLog {
 
     @Override
     public void closing() {
+      threads.endCacheEviction();
       if (isClosed) {
         threads.endIdleWriter();
       }

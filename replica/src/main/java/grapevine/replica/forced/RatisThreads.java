@@ -56,6 +56,21 @@ final class RatisThreads {
         .forEach(Thread::interrupt);
   }
 
+  /**
+   * Ends the thread that empties the log's cache, and waits for it. Ratis would wait for it while
+   * holding a lock that the thread may need (RATIS-2719).
+   */
+  void endCacheEviction() {
+    try {
+      for (Thread thread : named("cacheEviction").toList()) {
+        thread.interrupt();
+        thread.join();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
   /** Whether the thread of an election runs. */
   boolean isElecting() {
     return named("LeaderElection").findAny().isPresent();

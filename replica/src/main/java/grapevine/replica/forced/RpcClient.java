@@ -101,6 +101,17 @@ final class RpcClient {
     RaftMetadata.keepVote(votes);
   }
 
+  /**
+   * The same before a vote for another member. This member's own election takes another lock than
+   * the vote does, so it can store an older term over the vote (RATIS-2761).
+   */
+  synchronized void keepVote(long term) throws IOException {
+    if (RaftMetadata.read(votes).term() < term) {
+      throw new IOException("the vote in term " + term + " is not stored");
+    }
+    keepVote();
+  }
+
   /** Ignores an answer if nobody waits for it any more, or if it comes from the wrong peer. */
   void answered(MemberId from, RaftMessage message) {
     PendingRequest asked = waiting.get(message.number());

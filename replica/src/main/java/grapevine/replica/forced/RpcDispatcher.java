@@ -3,13 +3,14 @@ package grapevine.replica.forced;
 import grapevine.protocol.MemberId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -26,6 +27,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.util.function.CheckedSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +40,7 @@ final class RpcDispatcher {
   private static final int THREADS = 4;
   private static final int WAITING_MAX = 256;
   private static final int CLIENT_ID_BYTES = 16;
+  private static final String BUSY = "an earlier request is being written";
 
   private final RaftServer server;
   private final SnapshotRequests snapshots;
@@ -47,18 +50,29 @@ final class RpcDispatcher {
   private final MajorityMonitor watch;
   private final Runnable onProposal;
   private final ThreadPoolExecutor threads;
-  private final AtomicBoolean isWriting = new AtomicBoolean();
+  private final RaftServer.Division division;
+  private final Duration voteWait;
+
+  /**
+   * Lets one request at a time change the log or the term. Ratis 3.2.1 checks a request under its
+   * lock, but adds the entries later. A vote in between would not see them (RATIS-2644). A second
+   * request that begins at the same index would be confirmed without being stored.
+   */
+  private final Semaphore writer = new Semaphore(1, true);
 
   RpcDispatcher(
       MemberId me,
-      RaftServer server,
+      RaftServer.Division division,
+      Duration voteWait,
       SnapshotRequests snapshots,
       RpcClient rpcClient,
       RaftTransport transport,
       Proposals proposals,
       MajorityMonitor watch,
       Runnable onProposal) {
-    this.server = server;
+    this.server = division.getRaftServer();
+    this.division = division;
+    this.voteWait = voteWait;
     this.snapshots = snapshots;
     this.rpcClient = rpcClient;
     this.transport = transport;
@@ -115,16 +129,21 @@ final class RpcDispatcher {
         case VOTE -> {
           RequestVoteRequestProto request = RequestVoteRequestProto.parseFrom(message.body());
           check(from, request.getServerRequest());
-          RequestVoteReplyProto reply = server.requestVote(request);
-          rpcClient.keepVote();
-          answer(from, message, reply);
+          answer(
+              from,
+              message,
+              request.getPreVote()
+                  ? server.requestVote(request)
+                  : alone(voteWait, () -> vote(request)));
         }
         case APPEND -> append(from, message);
         case INSTALL -> {
           InstallSnapshotRequestProto request =
               InstallSnapshotRequestProto.parseFrom(message.body());
           check(from, request.getServerRequest());
-          InstallSnapshotReplyProto reply = install(request);
+          // Ratis ends this request by writing the file with the voters. That must neither meet the
+          // leader's retry, nor undo a change of the voters among the entries that follow.
+          InstallSnapshotReplyProto reply = alone(Duration.ZERO, () -> snapshots.handle(request));
           if (reply.getResult() != InstallSnapshotResult.NOT_LEADER) {
             watch.heardLeader(System.nanoTime());
           }
@@ -134,50 +153,54 @@ final class RpcDispatcher {
           StartLeaderElectionRequestProto request =
               StartLeaderElectionRequestProto.parseFrom(message.body());
           check(from, request.getServerRequest());
-          answer(from, message, server.startLeaderElection(request));
+          answer(from, message, alone(voteWait, () -> server.startLeaderElection(request)));
         }
         default -> throw new IllegalArgumentException("not a request: " + message.kind());
       }
     } catch (IOException | RuntimeException e) {
       refuse(from, message, e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 
-  /**
-   * Ratis ends such a request by writing the file with the voters. That must neither meet the
-   * leader's retry, nor undo a change of the voters among the entries that follow.
-   */
-  private InstallSnapshotReplyProto install(InstallSnapshotRequestProto request)
-      throws IOException {
-    if (!isWriting.compareAndSet(false, true)) {
-      throw new IOException("an earlier request is being written");
+  private <T> T alone(Duration wait, CheckedSupplier<T, IOException> request)
+      throws IOException, InterruptedException {
+    if (!writer.tryAcquire(wait.toNanos(), TimeUnit.NANOSECONDS)) {
+      throw new IOException(BUSY);
     }
     try {
-      return snapshots.handle(request);
+      return request.get();
     } finally {
-      isWriting.set(false);
+      writer.release();
     }
+  }
+
+  private RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
+    RequestVoteReplyProto reply = server.requestVote(request);
+    rpcClient.keepVote(reply.getServerReply().getSuccess() ? reply.getTerm() : 0);
+    return reply;
   }
 
   /**
    * The thread that has synced the entries sends the answer, so no thread here waits for the disk.
-   *
-   * <p>Only one request with entries is taken at a time. Ratis 3.2.1 mistakes a second one that
-   * begins at the same index for a repetition, and confirms all its entries without storing any.
    */
   private void append(MemberId from, RaftMessage message) throws IOException {
     AppendEntriesRequestProto request = AppendEntriesRequestProto.parseFrom(message.body());
     check(from, request.getServerRequest());
+    boolean changesNothing =
+        request.getEntriesCount() == 0
+            && request.getLeaderTerm() <= division.getInfo().getCurrentTerm();
     CompletableFuture<?> unused =
-        (request.getEntriesCount() == 0 ? handOver(request) : write(request))
+        (changesNothing ? handOver(request) : write(request))
             .whenComplete((reply, failure) -> appended(from, message, reply, failure));
   }
 
   private CompletableFuture<AppendEntriesReplyProto> write(AppendEntriesRequestProto request) {
-    if (!isWriting.compareAndSet(false, true)) {
-      return CompletableFuture.failedFuture(new IOException("an earlier request is being written"));
+    if (!writer.tryAcquire()) {
+      return CompletableFuture.failedFuture(new IOException(BUSY));
     }
-    return handOver(request).whenComplete((reply, failure) -> isWriting.set(false));
+    return handOver(request).whenComplete((reply, failure) -> writer.release());
   }
 
   private CompletableFuture<AppendEntriesReplyProto> handOver(AppendEntriesRequestProto request) {

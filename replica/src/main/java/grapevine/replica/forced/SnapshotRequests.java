@@ -62,7 +62,7 @@ final class SnapshotRequests {
    * @return whether the log now continues after {@code first}
    */
   boolean skipTo(TermIndex first) {
-    if (!cutBefore(first)) {
+    if (hasUnwrittenEntries() || !cutBefore(first)) {
       return false;
     }
     if (machine.durableIndex() < first.getIndex()) {
@@ -80,6 +80,16 @@ final class SnapshotRequests {
       events.failed(e);
       return false;
     }
+  }
+
+  /**
+   * A former leader with a slow disk can have some. Skipping entries would drop their writes from
+   * the queue, also those that begin or end a file (RATIS-2902).
+   */
+  private boolean hasUnwrittenEntries() {
+    RaftLog log = division.getRaftLog();
+    TermIndex last = log.getLastEntryTermIndex();
+    return last != null && log.getFlushIndex() < last.getIndex();
   }
 
   /**

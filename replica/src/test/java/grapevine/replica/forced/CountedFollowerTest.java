@@ -111,7 +111,7 @@ class CountedFollowerTest {
     leader.log().applied(leader.lastIndex());
     await().until(() -> leader.log().forget(purged));
 
-    assertCommittedOnlyAfterTheSync(leader);
+    assertCommittedOnlyAfterTheSync(leader, RaftMessage.Kind.ANSWER);
   }
 
   @Test
@@ -133,11 +133,19 @@ class CountedFollowerTest {
         });
     awaitWritten(other);
 
-    leader.close();
-    group.network.dropAndFavour(other.id, (from, to, message) -> false);
-    await().until(() -> follower.log().leader().filter(other.id::equals).isPresent());
+    // The stalled follower does not vote, so the old leader does. It neither sends nor gets
+    // entries.
+    group.network.dropAndFavour(
+        other.id,
+        (from, to, message) ->
+            message.kind() == RaftMessage.Kind.APPEND
+                && (from.equals(leader.id) || to.equals(leader.id)));
+    awaitSent(
+        1,
+        (from, to, message) -> from.equals(other.id) && message.kind() == RaftMessage.Kind.APPEND,
+        () -> {});
 
-    assertCommittedOnlyAfterTheSync(other);
+    assertCommittedOnlyAfterTheSync(other, RaftMessage.Kind.FAILURE);
   }
 
   @Test
@@ -177,12 +185,12 @@ class CountedFollowerTest {
     return !ByteSearch.filesWith(member.directory(), UNSYNCED).isEmpty();
   }
 
-  private void assertCommittedOnlyAfterTheSync(TestMember at) {
+  /**
+   * @param reply what the follower says to this leader's heartbeats meanwhile
+   */
+  private void assertCommittedOnlyAfterTheSync(TestMember at, RaftMessage.Kind reply) {
     awaitSent(
-        10,
-        (from, to, message) ->
-            from.equals(follower.id) && message.kind() == RaftMessage.Kind.ANSWER,
-        () -> {});
+        10, (from, to, message) -> from.equals(follower.id) && message.kind() == reply, () -> {});
     assertThat(at.has(UNSYNCED)).as("committed with one copy").isFalse();
 
     disk.resume();

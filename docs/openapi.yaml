@@ -12637,7 +12637,7 @@ components:
             additionalProperties: false
             required: [about, state, at]
             properties:
-              about: {type: string, description: 'CONFIRM, RESET, TEST, or the id of an order'}
+              about: {type: string, description: 'CONFIRM, RESET, TEST, a change of the second factor, or the id of an order'}
               state: {enum: [WANTED, TAKEN, DONE, GIVEN_UP]}
               at: {$ref: '#/components/schemas/Time'}
     Privacy:
@@ -13142,7 +13142,7 @@ components:
       required: [id, kind, state, at]
       properties:
         id: {type: string, description: The email's Message-ID starts with this id}
-        kind: {type: string, description: 'CONFIRM, RESET, TEST, or the order event that caused the email'}
+        kind: {type: string, description: 'CONFIRM, RESET, TEST, a change of the second factor such as SECOND_FACTOR_RESET, or the order event that caused the email'}
         orderId: {type: string}
         state: {type: string, enum: [WANTED, TAKEN, DONE, GIVEN_UP]}
         at: {type: string, format: date-time}
@@ -13213,7 +13213,7 @@ components:
       properties:
         code: {type: string, description: 'Stable, such as BACKUP_FAILED. docs/operations/monitoring.md lists them, and later releases add more'}
         severity: {type: string, enum: [SERIOUS, WARNING]}
-        subject: {type: string, description: 'Tells problems with the same code apart: a machine, a host name or the id of a restaurant'}
+        subject: {type: string, description: 'Tells problems with the same code apart: a machine, a host name, or the id of a restaurant or an account'}
         machine: {type: string, description: 'The machine that reports it, unless all can see it'}
         since: {type: string, format: date-time}
         message: {type: string}

@@ -10,6 +10,7 @@ here=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
 
 readonly parts=(destinations machines delays) appear_seconds_max=60 listener_port=8099
 asked=1 # the host whose doctor is asked
+faults='[.problems[] | select(.code != "NO_SECOND_FACTOR")]' # the operator of these scripts has only a password
 failures=0 damaged='' due=''
 
 usage() {
@@ -152,7 +153,7 @@ try_destinations() {
   step "a killed backup leaves its lock"
   kill_a_backup
   drill_and_wait
-  check "problems after a killed backup" '[]' "$(on 1 inside grapevine doctor --json | jq -c .problems)"
+  check "problems after a killed backup" '[]' "$(on 1 inside grapevine doctor --json | jq -c "$faults")"
   trouble "another machine has left an exclusive lock" BACKUP_FAILED lock_from_elsewhere remove_locks
   step "the destination is slow"
   slow_down 300 1500
@@ -313,7 +314,7 @@ try_machines() {
 
 # --- delays --------------------------------------------------------------------------------------------------------
 
-is_healthy() { on "$asked" inside grapevine doctor --json | jq -e '.problems == []'; }
+is_healthy() { on "$asked" inside grapevine doctor --json | jq -e "$faults == []"; }
 
 # Each look at the problems starts a JVM, so none is made while a problem cannot be there yet.
 wait_until() { until [ "$(date +%s)" -ge "$1" ]; do sleep 5; done; } # time

@@ -1,5 +1,8 @@
 package grapevine.database;
 
+import grapevine.ordering.secondfactor.CountWrongCode;
+import grapevine.ordering.secondfactor.UseCode;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
@@ -64,8 +67,8 @@ class ConcurrentOperationsTest {
     List<Class<? extends Operation>> without = new ArrayList<>(OperationKinds.all());
     without.removeIf(ConcurrentOperationsTest::hasRule);
     assertThat(without)
-        .as("neither forced nor indexed; only the end of a session is found by its call id")
-        .containsExactly(EndSession.class);
+        .as("neither forced nor indexed; only the end of a session and the attempts at a code are found by their call ids")
+        .containsExactlyInAnyOrder(EndSession.class, UseCode.class, CountWrongCode.class);
   }
 
   private static boolean hasRule(Class<? extends Operation> kind) {

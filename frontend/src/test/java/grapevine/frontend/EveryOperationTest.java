@@ -1,5 +1,7 @@
 package grapevine.frontend;
 
+import grapevine.frontend.fake.Phone;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
@@ -74,8 +76,9 @@ class EveryOperationTest {
     pairTablet();
     shareOptions();
     mail();
-    forget();
-    operate();
+    useSecondFactor();
+forget();
+operate();
 
     TreeSet<String> never = new TreeSet<>();
     for (Operation operation : Contract.shipped().operations()) {
@@ -121,6 +124,16 @@ class EveryOperationTest {
     contract.json().path("paths").fieldNames().forEachRemaining(served::add);
     assertThat(Contract.shipped().operations().stream().map(Operation::path).distinct())
         .containsExactlyInAnyOrderElementsOf(served);
+  }
+
+  private void useSecondFactor() {
+    Person person = Phone.enrol(frontEnd, Person.account(frontEnd, "guarded", Role.OPERATOR)).owner();
+    done(person.get("/v1/second-factor"));
+    done(person.post("/v1/second-factor/recovery-codes", ""));
+    done(person.put(RESTAURANT + "/second-factor", "{'requiredOfManagers':false}"));
+    done(person.get(RESTAURANT + "/second-factor"));
+    done(person.delete("/v1/second-factor"));
+    done(person.delete("/v1/accounts/guarded/second-factor"));
   }
 
   private void pairTablet() {

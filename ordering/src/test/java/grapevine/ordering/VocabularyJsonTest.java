@@ -1,5 +1,14 @@
 package grapevine.ordering;
 
+import grapevine.ordering.secondfactor.AccountNotice;
+import grapevine.ordering.secondfactor.CountWrongCode;
+import grapevine.ordering.secondfactor.EnrolSecondFactor;
+import grapevine.ordering.secondfactor.RemoveSecondFactor;
+import grapevine.ordering.secondfactor.ReplaceRecoveryCodes;
+import grapevine.ordering.accounts.SecondFactor;
+import grapevine.ordering.accounts.SetSecondFactorRule;
+import grapevine.ordering.secondfactor.UseCode;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
@@ -201,6 +210,28 @@ class VocabularyJsonTest {
         "tipPence":0,"totalPence":2000,"voucher":null,"deliverTo":{"name":"Ann","line1":"1 Stockton Road",\
         "line2":null,"phone":"07700 900000"},"note":null}\
         """);
+  }
+
+  @Test
+  void a_second_factor_is_written_with_a_sealed_secret_and_hashes() {
+    AccountNotice notice = new AccountNotice(HASH, 5, null);
+    String hash = '"' + HASH.hex() + '"';
+    String end = ",\"notice\":{\"call\":" + hash + ",\"atMillis\":5}}";
+    SecondFactor factor = new SecondFactor(new SecretBox.Sealed("c", "s"), List.of(HASH), 5);
+    Map.<Operation, String>of(
+            new EnrolSecondFactor("a", factor, 1, notice),
+            "{'op':'enrol-second-factor','accountId':'a','factor':{'secret':{'clusterId':'c','text':'s'},'recoveryCodes':[" + hash + "],'enrolledAtMillis':5},'passwordTurn':1" + end,
+            new ReplaceRecoveryCodes("a", List.of(HASH), 1, notice),
+            "{'op':'replace-recovery-codes','accountId':'a','hashes':[" + hash + "],'passwordTurn':1" + end,
+            new RemoveSecondFactor("a", true, notice),
+            "{'op':'remove-second-factor','accountId':'a','reset':true" + end,
+            new SetSecondFactorRule("r", true),
+            "{'op':'set-second-factor-rule','restaurantId':'r','requiredOfManagers':true}",
+            new UseCode(HASH, 5),
+            "{'op':'use-code','request':" + hash + ",'atMillis':5}",
+            new CountWrongCode(5),
+            "{'op':'count-wrong-code','atMillis':5}")
+        .forEach((operation, json) -> assertReadsBack(operation, Operation.class, json.replace('\'', '"')));
   }
 
   @Test

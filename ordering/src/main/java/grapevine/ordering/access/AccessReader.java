@@ -79,13 +79,17 @@ public final class AccessReader {
     }
   }
 
-  private void addOperators() throws Outdated {
+  /** The ids of the accounts that were made operators, newest first. Some may be deleted. */
+  public static List<String> grantedOperators(CommittedState committed, int limit) throws Outdated {
     long key = IndexKeys.of(Grant.OPERATORS);
-    for (OperationRow row :
-        committed.newest(
-            RowIndex.AUDIENCE, key, OperationKind.FACT, ListCursor.START, OPERATORS_MAX)) {
-      String grantKey = Fact.keyIn(row);
-      String accountId = grantKey.substring(grantKey.lastIndexOf('/') + 1);
+    return committed.newest(RowIndex.AUDIENCE, key, OperationKind.FACT, ListCursor.START, limit).stream()
+        .map(Fact::keyIn)
+        .map(grantKey -> grantKey.substring(grantKey.lastIndexOf('/') + 1))
+        .toList();
+  }
+
+  private void addOperators() throws Outdated {
+    for (String accountId : grantedOperators(committed, OPERATORS_MAX)) {
       addAccount(new AccessEntry(AccessKind.OPERATOR, accountId, null));
     }
   }

@@ -76,7 +76,11 @@ public final class AlertJob {
     }
   }
 
-  Reach reach() {
+  List<String> knownOperators() {
+return operators.known();
+}
+
+Reach reach() {
     return new Reach(recipients.emails().size(), recipients.devices().size());
   }
 

@@ -282,6 +282,7 @@ public final class ProblemMonitor {
             host.data,
             nowMillis));
     found.addAll(states.newest(state -> ShopProblems.in(state, nowMillis, starts.keySet())));
+found.addAll(states.newest(state -> SecondFactorProblems.in(state, alerts.knownOperators())));
     if (replica.level().agreed() >= replica.level().wanted()
         && peers.stream().allMatch(peer -> peer.report.release().equals(ProcessRelease.HERE))) {
       sameReleaseNanos = clock.nanos();
@@ -347,10 +348,17 @@ public final class ProblemMonitor {
         old -> now.stream().noneMatch(problem -> old.key().equals(problem.key()));
     now.stream()
         .filter(isNew)
-        .forEach(problem -> LOG.info("problem {}: {}", problem.key(), problem.message()));
+        .forEach(problem -> LOG.info("problem {}: {}", problem.key(), loggable(problem)));
     before.stream()
         .filter(isGone)
         .forEach(problem -> LOG.info("problem {} has ended", problem.key()));
+  }
+
+  /** Erasures do not reach logs, so they get an operator's id, but not the name. */
+  private static String loggable(Problem problem) {
+    return problem.code().equals(Problem.Code.NO_SECOND_FACTOR.name())
+        ? "An operator has no second factor."
+        : problem.message();
   }
 
   private long count(Problem.Code code) {

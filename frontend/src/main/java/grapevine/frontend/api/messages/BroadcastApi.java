@@ -40,10 +40,10 @@ record BroadcastApi(ClusterEndpointWrapper calls) {
         .thenCompose(
             seen -> {
               String owner = seen.answer().accountId();
-              CallerPermissions.require(
-                  call,
-                  viewer.mayAsInsider(Permission.MANAGE, restaurantId, owner),
-                  Permission.MANAGE.rule());
+              CallerPermissions.requireAccount(call);
+if (!viewer.mayAsInsider(Permission.MANAGE, restaurantId, owner)) {
+throw CallerPermissions.refusal(call, Permission.MANAGE, restaurantId);
+}
               return MessageSender.send(call, body, body.text(), to);
             });
   }

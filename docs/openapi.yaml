@@ -12441,6 +12441,7 @@ components:
             refundId: {$ref: '#/components/schemas/Id'}
             tabletId: {$ref: '#/components/schemas/Id'}
             webhookId: {$ref: '#/components/schemas/Id'}
+            requiredOfManagers: {type: boolean}
             stripeAccount: {type: string, description: Absent if the restaurant's account was removed}
             from: {type: string, description: The first day of the marketplace terms}
             terms: {$ref: '#/components/schemas/MarketplaceTerms'}

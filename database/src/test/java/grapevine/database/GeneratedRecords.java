@@ -5,6 +5,8 @@ import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.EndSession;
 import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.secondfactor.CountWrongCode;
+import grapevine.ordering.secondfactor.UseCode;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.LogRecord;
@@ -93,6 +95,9 @@ final class GeneratedRecords {
   }
 
   LogRecord next(Side side) {
+    if (side.kind == UseCode.class || side.kind == CountWrongCode.class) {
+      return next(side, universe.pick(SecondFactorKinds.CODE_CALLS).toCallId());
+    }
     CallId call =
         side.kind == EndSession.class
             ? Universe.endOf(universe.pick(Universe.SESSIONS))

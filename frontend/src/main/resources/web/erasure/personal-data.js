@@ -4,6 +4,7 @@ import {get} from '../shared/api.js';
 import {button, h, saveAs} from '../shared/dom.js';
 import {capital, fullDate, TIME_ZONE_NAME} from '../shared/format.js';
 import {locale, t} from '../shared/i18n.js';
+import {SECURITY_MAILS} from '../shared/security-mails.js';
 import {anything, facts, list, oneOf, role, spelled, text} from './facts.js';
 import {dated, orderFacts, orderName, RECIPIENT} from './order-facts.js';
 
@@ -12,7 +13,7 @@ export const EXPORT_MILLIS = 60_000;
 /** Of a longer list the rest waits for a click or for the printer, because a phone needs seconds for thousands of orders. */
 const AT_FIRST = 20;
 const COUNT = new Intl.NumberFormat(locale);
-const MAILS = {CONFIRM: t('Email confirmation'), RESET: t('Password reset'), TEST: t('Test email')};
+const MAILS = {CONFIRM: t('Email confirmation'), RESET: t('Password reset'), TEST: t('Test email'), ...SECURITY_MAILS};
 const MAIL_STATES = {WANTED: t('Not sent yet'), TAKEN: t('Being sent'), DONE: t('Sent'), GIVEN_UP: t('Could not be sent')};
 const THREADS = {ORDER: t('About an order'), DIRECT: t('Direct message'), BROADCAST: t('Broadcast')};
 const PURPOSES = {CUSTOMER: t('Order updates'), KITCHEN: t('New restaurant orders'), COURIER: t('Available deliveries')};

@@ -59,6 +59,14 @@ const KINDS = {
   TERMS_SET: [t('Terms_marketplace'), (who, {details, restaurant}) => [restaurant ? tParts('{{who}} set the terms of {{restaurant}}.', {who, restaurant: place(restaurant)})
     : tParts('{{who}} set the default terms.', {who}), ' ', periodText(details)]],
   DATE_CONFIRMED: [t('Dates confirmed'), (who, {details}) => tParts('{{who}} confirmed that the date was {{date}}.', {who, date: details.day})],
+  SECOND_FACTOR_ENROLLED: [t('Second factors set up'), who => tParts('{{who}} set up a second factor.', {who})],
+  SECOND_FACTOR_REPLACED: [t('Second factors replaced'), who => tParts('{{who}} replaced their second factor.', {who})],
+  SECOND_FACTOR_REMOVED: [t('Second factors removed'), who => tParts('{{who}} removed their second factor.', {who})],
+  SECOND_FACTOR_RESET: [t('Second factors reset'), (who, {account}) => tParts('{{who}} reset the second factor of {{person}}.', {who, person: person(account)})],
+  RECOVERY_CODES_REPLACED: [t('Recovery codes replaced'), who => tParts('{{who}} got new recovery codes.', {who})],
+  SECOND_FACTOR_RULE_SET: [t('Second factors of managers'), (who, {details, restaurant}) => details.requiredOfManagers
+    ? tParts('{{who}} required a second factor of the managers of {{restaurant}}.', {who, restaurant: place(restaurant)})
+    : tParts('{{who}} stopped requiring a second factor of the managers of {{restaurant}}.', {who, restaurant: place(restaurant)})],
   KIT_DOWNLOADED: [t('Emergency kits downloaded'), who => tParts('{{who}} downloaded the emergency kit.', {who})],
   KIT_REVOKED: [t('Emergency kits revoked'), who => tParts('{{who}} revoked the emergency kit.', {who})],
   RETENTION: [t('Retention clean-ups'), (who, {details}) =>

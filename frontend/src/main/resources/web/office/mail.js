@@ -7,12 +7,14 @@ import {button, complaint, field, fill, h, notice} from '../shared/dom.js';
 import {when} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
 import {address} from '../shared/router.js';
+import {SECURITY_MAILS} from '../shared/security-mails.js';
 import {MAIL_SERVER} from './connections.js';
 import {mailServerForm} from './mail-server.js';
 
 const KINDS = {
   PLACED: t('Order confirmation'), REJECTED: t('Order declined'), EXPIRED: t('Order expired'), CANCELLED: t('Cancellation'), DELIVERY_FAILED: t('Failed delivery'),
   RESUMED: t('Order reinstated'), DELAYED: t('Delay'), CONFIRM: t('Email confirmation link'), RESET: t('Password reset link'), TEST: t('Test'),
+  ...SECURITY_MAILS,
 };
 const STATES = {WANTED: [t('Waiting'), 'warn'], TAKEN: [t('Being sent'), 'warn'], DONE: [t('Sent'), 'good'], GIVEN_UP: [t('Not sent'), 'bad']};
 const LOOK_MILLIS = 1_000;

@@ -6,10 +6,14 @@ import grapevine.ordering.access.KeepAccess;
 import grapevine.ordering.accounts.AccountStorageSchema;
 import grapevine.ordering.accounts.OneTimeLink;
 import grapevine.ordering.accounts.RedeemLink;
+import grapevine.ordering.accounts.SecondFactor;
+import grapevine.ordering.accounts.SetSecondFactorRule;
 import grapevine.ordering.accounts.SetStaffRole;
 import grapevine.ordering.office.AuditEntry;
 import grapevine.ordering.office.AuditedAction;
 import grapevine.ordering.restaurants.RestaurantEdit;
+import grapevine.ordering.secondfactor.EnrolSecondFactor;
+import grapevine.ordering.secondfactor.RemoveSecondFactor;
 import grapevine.ordering.webhooks.AddWebhook;
 import grapevine.ordering.webhooks.SetWebhookState;
 import grapevine.ordering.webhooks.Webhook;
@@ -37,6 +41,13 @@ public final class DeclaredActions {
     if (operation instanceof AddWebhook add) {
       return about(action, null, add.restaurantId()).with("webhookId", add.id());
     }
+    if (operation instanceof RemoveSecondFactor remove) {
+      // The path of a reset may have the account's name, which the log must not keep.
+      return about(action, remove.accountId(), null);
+    }
+    if (operation instanceof SetSecondFactorRule rule) {
+      return action.with("requiredOfManagers", rule.requiredOfManagers());
+    }
     if (operation instanceof KeepAccess keep && !keep.entries().isEmpty()) {
       return about(action, null, keep.entries().get(0).restaurantId());
     }
@@ -47,7 +58,14 @@ public final class DeclaredActions {
   static Optional<AuditEntry> inState(AuditEntry entry, Operation operation, ForcedState before) {
     if (operation instanceof SetStaffRole set) {
       return AccountStorageSchema.<RuntimeException>living(before::find, set.accountId())
-          .filter(account -> account.toAccount(set.accountId()).standingOrFirst().jobs().get(set.restaurantId()) != set.job())
+          .filter(
+              account ->
+                  account
+                          .toAccount(set.accountId())
+                          .standingOrFirst()
+                          .jobs()
+                          .get(set.restaurantId())
+                      != set.job())
           .map(account -> entry);
     }
     if (operation instanceof SetWebhookState set) {
@@ -56,6 +74,17 @@ public final class DeclaredActions {
           .filter(webhook -> webhook.state() != Webhook.State.REMOVED)
           .map(hook -> about(entry.deed(), null, hook.restaurantId()).with("webhookId", set.id()))
           .map(action -> new AuditEntry(entry.by(), entry.atMillis(), action));
+    }
+    if (operation instanceof EnrolSecondFactor enrol
+        && SecondFactor.<RuntimeException>of(enrol.accountId(), before::find).isPresent()) {
+      AuditedAction replaced =
+          AuditedAction.of(AuditedAction.Kind.SECOND_FACTOR_REPLACED, null, null, null);
+      return Optional.of(new AuditEntry(entry.by(), entry.atMillis(), replaced));
+    }
+    if (operation instanceof RemoveSecondFactor remove) {
+
+      return SecondFactor.<RuntimeException>of(remove.accountId(), before::find)
+          .map(factor -> entry);
     }
     if (operation instanceof RedeemLink redeem) {
       // Whoever holds a reset link acts as its account, and is usually not logged in.

@@ -1,34 +1,35 @@
 package grapevine.frontend.api.accounts;
 
-import grapevine.frontend.secondfactor.AppSecret;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.stream.Collectors;
-import java.util.concurrent.CompletableFuture;
-import grapevine.ordering.secondfactor.CountWrongCode;
-import java.time.Duration;
-import grapevine.common.release.FeatureLevel;
-import grapevine.common.Hash128;
-import grapevine.frontend.fake.HttpAnswer;
-import java.util.stream.IntStream;
+import static grapevine.frontend.fake.FakeCluster.PASSWORD;
+import static grapevine.frontend.fake.Shop.done;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Locale;
-import org.jspecify.annotations.NullMarked;
+import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
+import grapevine.common.security.SecretBox;
+import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.Phone;
-import grapevine.ordering.access.RepeatRemovals;
-import grapevine.ordering.Rfc3339;
-import grapevine.ordering.accounts.Role;
 import grapevine.frontend.fake.RunningFrontEnd;
-import grapevine.common.security.SecretBox;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Test;
-import grapevine.ordering.secondfactor.UseCode;
 import grapevine.frontend.fake.Takeaway;
+import grapevine.frontend.secondfactor.AppSecret;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.access.RepeatRemovals;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.secondfactor.CountWrongCode;
+import grapevine.ordering.secondfactor.UseCode;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import static grapevine.frontend.fake.Shop.done;
-import static grapevine.frontend.fake.FakeCluster.PASSWORD;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** With a second factor, the password alone opens nothing, and its owner is never locked out. */
 @NullMarked
@@ -85,7 +86,8 @@ class SecondFactorTest {
 
       assertThat(logIn(code).refusal()).isEqualTo(WRONG);
       assertThat(logIn(code, KEY, "second").text("detail")).contains("already used");
-      assertThat(frontEnd.post("/v1/sessions", login("a guess", code), KEY, "first").status()).isEqualTo(401);
+      assertThat(frontEnd.post("/v1/sessions", login("a guess", code), KEY, "first").status())
+          .isEqualTo(401);
       frontEnd.skipMillis(CodeUse.RETRY_MILLIS / 2);
       done(logIn(code, KEY, "first"));
       frontEnd.skipMillis(CodeUse.RETRY_MILLIS / 2);
@@ -108,10 +110,15 @@ class SecondFactorTest {
     String code = phone.code();
     List<CompletableFuture<HttpAnswer>> logins =
         IntStream.range(0, 4)
-            .mapToObj(n -> CompletableFuture.supplyAsync(() -> logIn(code), task -> new Thread(task).start()))
+            .mapToObj(
+                n ->
+                    CompletableFuture.supplyAsync(
+                        () -> logIn(code), task -> new Thread(task).start()))
             .toList();
 
-    assertThat(logins).map(login -> login.join().status()).containsExactlyInAnyOrder(201, 403, 403, 403);
+    assertThat(logins)
+        .map(login -> login.join().status())
+        .containsExactlyInAnyOrder(201, 403, 403, 403);
   }
 
   @Test
@@ -139,7 +146,8 @@ class SecondFactorTest {
 
     HttpAnswer refused = logIn(phone.code(3));
     assertThat(refused.text("detail")).contains("the server's clock says");
-    assertThat(Rfc3339.toMillis(refused.text("serverTime"))).isBetween(frontEnd.nowMillis() - 2_000, frontEnd.nowMillis());
+    assertThat(Rfc3339.toMillis(refused.text("serverTime")))
+        .isBetween(frontEnd.nowMillis() - 2_000, frontEnd.nowMillis());
   }
 
   @Test
@@ -200,7 +208,9 @@ class SecondFactorTest {
 
     assertThat(done(enrol(kim, secret.base32(), code, "k"))).isEqualTo(first);
     assertThat(enrol(kim, secret.base32(), code, "other").status()).isEqualTo(401);
-    assertThat(frontEnd.post("/v1/sessions", login(PASSWORD, code).replace("owner", "kim")).refusal()).isEqualTo(WRONG);
+    assertThat(
+            frontEnd.post("/v1/sessions", login(PASSWORD, code).replace("owner", "kim")).refusal())
+        .isEqualTo(WRONG);
     frontEnd.skipMillis(CodeUse.RETRY_MILLIS);
     assertThat(enrol(kim, secret.base32(), code, "k").status()).isEqualTo(401);
   }
@@ -226,16 +236,19 @@ class SecondFactorTest {
 
   @Test
   void a_reset_link_does_not_skip_the_code() {
-    String secret = shop.operator().post("/v1/links", "{'purpose':'RESET','account':'owner'}").text("secret");
+    String secret =
+        shop.operator().post("/v1/links", "{'purpose':'RESET','account':'owner'}").text("secret");
     String use = "{'secret':'" + secret + "','password':'olives and oil','code':'%s'}";
     Person holder = Person.guest(frontEnd);
     String code = phone.code();
 
     assertThat(holder.post("/v1/links/use", use.formatted("")).refusal()).isEqualTo(NEEDED);
-    assertThat(holder.post("/v1/links/use", use.formatted(phone.wrongCode())).refusal()).isEqualTo(WRONG);
+    assertThat(holder.post("/v1/links/use", use.formatted(phone.wrongCode())).refusal())
+        .isEqualTo(WRONG);
     done(holder.post("/v1/links/use", use.formatted(code), "k"));
     done(holder.post("/v1/links/use", use.formatted(code), "k"));
-    assertThat(holder.post("/v1/links/use", use.formatted(phone.code(1))).refusal()).isEqualTo("410 LINK_GONE");
+    assertThat(holder.post("/v1/links/use", use.formatted(phone.code(1))).refusal())
+        .isEqualTo("410 LINK_GONE");
     assertThat(holder.tryLogIn("owner", "olives and oil").refusal()).isEqualTo(NEEDED);
   }
 
@@ -243,12 +256,46 @@ class SecondFactorTest {
   void only_an_operator_or_the_credential_resets_it_which_ends_the_sessions() {
     String path = "/v1/accounts/OWNER/second-factor";
     assertThat(phone.owner().delete(path).refusal()).isEqualTo("403 NOT_ALLOWED");
-    assertThat(shop.operator().get("/v1/accounts?name=owner").json().at("/items/0/secondFactor").asBoolean()).isTrue();
+    assertThat(
+            shop.operator()
+                .get("/v1/accounts?name=owner")
+                .json()
+                .at("/items/0/secondFactor")
+                .asBoolean())
+        .isTrue();
 
     done(Person.withCredential(frontEnd).delete(path));
 
     assertThat(phone.owner().get(FACTOR).refusal()).isEqualTo("401 SESSION_INVALID");
     done(Person.guest(frontEnd).tryLogIn("owner", PASSWORD));
+  }
+
+  @Test
+  void the_audit_log_has_every_change_and_no_name() {
+    Person owner = Phone.enrol(frontEnd, phone.owner()).owner();
+    done(owner.post(FACTOR + "/recovery-codes", ""));
+    done(owner.put(shop.path() + "/second-factor", "{'requiredOfManagers':true}"));
+    done(owner.delete(FACTOR));
+    Phone.enrol(frontEnd, owner);
+    for (int twice = 0; twice < 2; twice++) {
+      done(shop.operator().delete("/v1/accounts/OWNER/second-factor"));
+    }
+
+    List<String> kinds =
+        done(shop.operator().get("/v1/record"))
+            .path("items")
+            .valueStream()
+            .map(item -> item.path("kind").asText())
+            .toList();
+    assertThat(kinds)
+        .containsOnlyOnce(
+            "SECOND_FACTOR_REPLACED",
+            "RECOVERY_CODES_REPLACED",
+            "SECOND_FACTOR_RULE_SET",
+            "SECOND_FACTOR_REMOVED",
+            "SECOND_FACTOR_RESET")
+        .contains("SECOND_FACTOR_ENROLLED");
+    assertThat(stored()).doesNotContain("\"accountId\":\"OWNER\"");
   }
 
   @Test
@@ -261,14 +308,20 @@ class SecondFactorTest {
 
     done(manager.get(shop.path() + "/orders"));
     assertThat(manager.get(FACTOR).text("required")).isEqualTo("true");
-    assertThat(manager.get(shop.path() + "/takings").refusal()).isEqualTo("403 SECOND_FACTOR_REQUIRED");
-    assertThat(manager.post(shop.path() + "/tablets", "{'name':'Till'}").refusal()).isEqualTo("403 SECOND_FACTOR_REQUIRED");
+    assertThat(manager.get(shop.path() + "/takings").refusal())
+        .isEqualTo("403 SECOND_FACTOR_REQUIRED");
+    assertThat(manager.post(shop.path() + "/tablets", "{'name':'Till'}").refusal())
+        .isEqualTo("403 SECOND_FACTOR_REQUIRED");
     Person enrolled = Phone.enrol(frontEnd, manager).owner();
     done(enrolled.get(shop.path() + "/takings"));
-    assertThat(enrolled.get(shop.path() + "/staff").json().at("/items/0/secondFactor").asBoolean()).isTrue();
-    assertThat(enrolled.put(shop.path() + "/second-factor", "{'requiredOfManagers':false}").refusal()).isEqualTo("403 NOT_ALLOWED");
+    assertThat(enrolled.get(shop.path() + "/staff").json().at("/items/0/secondFactor").asBoolean())
+        .isTrue();
+    assertThat(
+            enrolled.put(shop.path() + "/second-factor", "{'requiredOfManagers':false}").refusal())
+        .isEqualTo("403 NOT_ALLOWED");
     done(enrolled.delete(FACTOR));
-    assertThat(enrolled.get(shop.path() + "/takings").refusal()).isEqualTo("403 SECOND_FACTOR_REQUIRED");
+    assertThat(enrolled.get(shop.path() + "/takings").refusal())
+        .isEqualTo("403 SECOND_FACTOR_REQUIRED");
   }
 
   @Test
@@ -276,7 +329,9 @@ class SecondFactorTest {
     String sealed = phone.secret().seal("owner", RunningFrontEnd.KEY.secretBox()).text();
     String recovery = phone.recoveryCode(0);
     done(logIn(recovery));
-    assertThat(stored()).contains(sealed).doesNotContain(phone.secret().base32(), recovery, recovery.replace("-", ""));
+    assertThat(stored())
+        .contains(sealed)
+        .doesNotContain(phone.secret().base32(), recovery, recovery.replace("-", ""));
 
     done(shop.operator().delete("/v1/accounts/owner"));
 
@@ -288,8 +343,10 @@ class SecondFactorTest {
     frontEnd.cluster().hasLevel(FeatureLevel.FLOOR);
     frontEnd.cluster().isOnWaitingDay(Duration.ofHours(5));
 
-    assertThat(shop.operator().ask(FACTOR + "/secrets", "").refusal()).isEqualTo("503 UPGRADE_UNDER_WAY");
-    assertThat(enrol(shop.operator(), phone.secret().base32(), phone.code(), "k").refusal()).isEqualTo("503 UPGRADE_UNDER_WAY");
+    assertThat(shop.operator().ask(FACTOR + "/secrets", "").refusal())
+        .isEqualTo("503 UPGRADE_UNDER_WAY");
+    assertThat(enrol(shop.operator(), phone.secret().base32(), phone.code(), "k").refusal())
+        .isEqualTo("503 UPGRADE_UNDER_WAY");
     done(Person.guest(frontEnd).tryLogIn("boss", PASSWORD));
   }
 

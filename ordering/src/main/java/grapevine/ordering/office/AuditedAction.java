@@ -1,9 +1,9 @@
 package grapevine.ordering.office;
-import grapevine.common.release.FeatureLevel;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -51,12 +51,12 @@ public record AuditedAction(
     TABLET_REMOVED,
     CUSTOMER_BLOCKED,
     BLOCK_LIFTED,
-    SECOND_FACTOR_ENROLLED,
-    SECOND_FACTOR_REPLACED,
-    SECOND_FACTOR_REMOVED,
-    SECOND_FACTOR_RESET,
-    RECOVERY_CODES_REPLACED,
-    SECOND_FACTOR_RULE_SET,
+    SECOND_FACTOR_ENROLLED(Writer.CONTRACT),
+    SECOND_FACTOR_REPLACED(Writer.CONTRACT),
+    SECOND_FACTOR_REMOVED(Writer.CONTRACT),
+    SECOND_FACTOR_RESET(Writer.CONTRACT),
+    RECOVERY_CODES_REPLACED(Writer.CONTRACT),
+    SECOND_FACTOR_RULE_SET(Writer.CONTRACT),
     /** A marketplace's terms. Without a restaurant, the default ones. */
     TERMS_SET,
     /** The cluster does this by itself. */

@@ -5849,14 +5849,14 @@ paths:
       description: >-
         The old ones stop working. Without a second factor, the answer is `SECOND_FACTOR_REQUIRED`.
       security: [{session: []}]
-      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '200':
           description: The new codes. They are shown only here.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/NewRecoveryCodes'}}}
-        '400': {$ref: '#/components/responses/BadDelete'}
+        '400': {$ref: '#/components/responses/BadWrite'}
         '401': {$ref: '#/components/responses/NoAccount'}
         '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '422': {$ref: '#/components/responses/KeyReused'}

@@ -149,6 +149,7 @@ class ContractTest {
             "/v1/office/backups/revocation",
             "/v1/office/backups/drill",
             "/v1/sessions",
+            "/v1/second-factor/secrets",
             "/v1/links/look",
             "/v1/mail-links/order",
             "/v1/restaurants/{restaurantId}/photos",
@@ -174,14 +175,12 @@ class ContractTest {
                       "/v1/orders/{orderId}/refunds/quotes",
                       "/v1/restaurants/{restaurantId}/menu/gloriafood",
                       "/v1/hours/reading",
-                      "/v1/sessions",
+                      "/v1/second-factor/secrets",
                       "/v1/links/look",
                       "/v1/mail-links/order")
                   .contains(operation.path());
-      boolean isLogOut = operation.toString().equals("DELETE /v1/sessions");
-      assertThat(operation.statuses().contains("504"))
-          .as(operation.toString())
-          .isEqualTo(isWrite || isLogOut);
+
+      assertThat(operation.statuses().contains("504")).as(operation.toString()).isEqualTo(isWrite);
     }
   }
 }

@@ -45,7 +45,7 @@ record SecondFactorApi(
         .bind("getSecondFactor", calls.endpoint(SecondFactorApi::show))
         .bind("createSecondFactorSecret", calls.endpoint(SecondFactorApi::newSecret))
         .bind("enrolSecondFactor", calls.lastWrite(this::repeatEnrolment, this::enrol))
-        .bind("replaceRecoveryCodes", calls.repeatableWrite(this::replaceRecoveryCodes))
+        .bind("replaceRecoveryCodes", calls.write(this::replaceRecoveryCodes))
         .bind("removeSecondFactor", calls.repeatableWrite(this::remove));
   }
 

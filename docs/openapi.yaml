@@ -5708,10 +5708,11 @@ paths:
       x-recent-password: false
       x-audit: [PASSWORD_CHANGED]
       description: >-
-        Your other sessions end, and so do your PIN and the links that you have made. The answer names what you have granted that keeps working. A
-        wrong old password counts as a failed login.
+        All your sessions end within five seconds, this one too, and so do your PIN and the links that you have made. The answer has your new session,
+        and names your email address and what you have granted that keeps working. If the answer is lost, repeat the request with the same session,
+        `Idempotency-Key` and body. A wrong old password counts as a failed login.
       security: [{session: []}]
-      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}, {$ref: '#/components/parameters/Device'}]
       requestBody:
         required: true
         content:
@@ -5726,6 +5727,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/PasswordChanged'}}}
         '400': {$ref: '#/components/responses/BadPut'}
         '401': {$ref: '#/components/responses/NoAccountOrPassword'}
+        '403': {$ref: '#/components/responses/CodeNeeded'}
         '404': {$ref: '#/components/responses/NoSuchAccount'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
@@ -6302,7 +6304,8 @@ paths:
       x-audit: [ACCESS_KEPT]
       description: >-
         Clears the entries' `reasonsToCheck`. From now on, your own new password or deleted account affects them, in place of those of whoever granted
-        them. Entries that need no check are skipped, and so is your own account.
+        them. Entries that need no check are skipped. An operator whose own account needs a check is refused. If all operators need one, the
+        one who has served longest may keep entries, and keeps their own account with them.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -6523,6 +6526,42 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Email'}}}
         '400': {$ref: '#/components/responses/BadDelete'}
         '401': {$ref: '#/components/responses/NoSession'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/email/kept:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      operationId: keepEmail
+      tags: [mail]
+      summary: Keep your email address after a new password or a logout everywhere
+      x-roles: [account]
+      x-recent-password: true
+      x-audit: false
+      description: Clears `reasonToCheck`, so that the address gets reset links again. Send the address that you have checked. Any other is refused.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/EmailEdit'}
+            example: {email: ann@example.org}
+      responses:
+        '200':
+          description: Your email address.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Email'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
         '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Undecided'}
@@ -7687,7 +7726,7 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
   /v1/sessions/others:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
-    delete:
+    post:
       operationId: logOutEverywhere
       tags: [accounts]
       summary: Log out everywhere else
@@ -7695,21 +7734,30 @@ paths:
       x-recent-password: false
       x-audit: [LOGGED_OUT_EVERYWHERE]
       description: >-
-        Your other sessions end within five seconds, and so do your PIN and the links that you have made. The answer names what you have granted that
-        keeps working.
+        Does all that a change of your password does, but keeps the password. So this session ends too, and the answer has your new one. If the answer
+        is lost, repeat the request with the same session, `Idempotency-Key` and body. A wrong password counts as a failed login.
       security: [{session: []}]
-      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}, {$ref: '#/components/parameters/Device'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/LogoutEverywhere'}
+            example: {password: correct horse}
       responses:
         '200':
-          description: Only this session is left.
+          description: Only the session in this answer is left.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
-          content: {application/json: {schema: {$ref: '#/components/schemas/LoggedOut'}}}
-        '400': {$ref: '#/components/responses/BadDelete'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/LoggedOutEverywhere'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
         '401': {$ref: '#/components/responses/NoAccount'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/CodeNeeded'}
+        '404': {$ref: '#/components/responses/NoSuchAccount'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
         '422': {$ref: '#/components/responses/KeyReused'}
-        '429': {$ref: '#/components/responses/TooMany'}
+        '429': {$ref: '#/components/responses/TooManyAttempts'}
         '503': {$ref: '#/components/responses/Undecided'}
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
@@ -12729,7 +12777,7 @@ components:
         reauthentication: {$ref: '#/components/schemas/Reauthentication'}
         password: {type: string, maxLength: 500, description: Answers `PASSWORD_REQUIRED`. A wrong password counts as a failed login}
         code: {$ref: '#/components/schemas/Code'}
-    AccessKind: {enum: [OWNER, OPERATOR, STAFF, PIN, TABLET, INVITATION, WEBHOOK, PUSH_SUBSCRIPTION]}
+    AccessKind: {enum: [OWNER, OPERATOR, STAFF, PIN, TABLET, INVITATION, WEBHOOK, PUSH_SUBSCRIPTION, EMAIL_ADDRESS]}
     AccessEntry:
       type: object
       additionalProperties: false
@@ -12738,15 +12786,17 @@ components:
         kind: {$ref: '#/components/schemas/AccessKind'}
         id: {type: string, description: 'The id of the tablet, invitation, webhook or subscription, or of the account'}
         restaurantId: {$ref: '#/components/schemas/Id', description: Absent for an entry of the whole site}
-        name: {type: string, description: "The name of the person or the tablet, or the webhook's URL"}
+        name: {type: string, description: "The name of the person or the tablet, the webhook's URL, or the email address"}
         job: {$ref: '#/components/schemas/Job'}
         grantedBy: {type: string, description: "A username. Absent if it is not known, or if the cluster's credential was used"}
         grantedAt: {$ref: '#/components/schemas/Time', description: Absent if it is not known}
         keptBy: {type: string, description: Who last chose to keep the entry}
         reasonsToCheck:
-          description: What has happened since the entry was granted or kept. If there is anything, the owner should keep or remove it.
+          description: >-
+            What has happened since the entry was granted or kept. If there is anything, the owner should keep or remove it. `PASSED_ON` means that
+            the operator or manager who granted or kept it needs a check. Keep your own `EMAIL_ADDRESS` at `/v1/email/kept`.
           type: array
-          items: {enum: [NEW_PASSWORD, LOGOUT_EVERYWHERE, DISMISSAL, DELETED_ACCOUNT, NEW_OWNER, RESTORE, REVOKED_KIT]}
+          items: {enum: [NEW_PASSWORD, LOGOUT_EVERYWHERE, DISMISSAL, DELETED_ACCOUNT, NEW_OWNER, RESTORE, REVOKED_KIT, PASSED_ON]}
     AccessList:
       type: object
       additionalProperties: false
@@ -12787,7 +12837,25 @@ components:
       required: [loggedOut]
       properties:
         loggedOut: {const: true}
+    LogoutEverywhere:
+      type: object
+      additionalProperties: false
+      required: [password]
+      properties:
+        password: {type: string, minLength: 1, maxLength: 500}
+        code: {$ref: '#/components/schemas/Code'}
+    LoggedOutEverywhere:
+      type: object
+      additionalProperties: false
+      required: [loggedOut, toCheck, session, expiresAt, account]
+      properties:
+        loggedOut: {const: true}
         toCheck: {$ref: '#/components/schemas/AccessToCheck'}
+        session: {type: string, minLength: 1, description: Send it as a bearer token from now on}
+        expiresAt: {$ref: '#/components/schemas/Time'}
+        account: {$ref: '#/components/schemas/Account'}
+        authenticatedAt: {$ref: '#/components/schemas/Time'}
+        device: {type: string, description: As at a login}
     Caller:
       type: object
       additionalProperties: false
@@ -12863,13 +12931,19 @@ components:
       properties:
         oldPassword: {type: string, minLength: 1, maxLength: 500}
         password: {$ref: '#/components/schemas/NewPassword'}
+        code: {$ref: '#/components/schemas/Code'}
     PasswordChanged:
       type: object
       additionalProperties: false
-      required: [changed]
+      required: [changed, toCheck, session, expiresAt, account]
       properties:
         changed: {const: true}
         toCheck: {$ref: '#/components/schemas/AccessToCheck'}
+        session: {type: string, minLength: 1, description: Send it as a bearer token from now on}
+        expiresAt: {$ref: '#/components/schemas/Time'}
+        account: {$ref: '#/components/schemas/Account'}
+        authenticatedAt: {$ref: '#/components/schemas/Time'}
+        device: {type: string, description: As at a login}
 
     # Staff and links.
     Job: {enum: [MANAGER, COOK, DRIVER]}
@@ -13015,6 +13089,9 @@ components:
         email: {type: string}
         confirmed: {type: boolean}
         keptBack: {$ref: '#/components/schemas/MailKeptBack'}
+        reasonToCheck:
+          enum: [NEW_PASSWORD, LOGOUT_EVERYWHERE]
+          description: Present until you keep, replace or remove the address. Meanwhile it gets no reset link, unless its own link has set the password.
     MailKeptBack:
       type: object
       additionalProperties: false
@@ -13371,6 +13448,7 @@ components:
         restaurantName: {type: string}
         account: {type: string, description: 'The name of the account whose password is reset'}
         expiresAt: {$ref: '#/components/schemas/Time'}
+        toCheck: {$ref: '#/components/schemas/AccessToCheck', description: "After a reset, the account's email address"}
 
     # For operators.
     Business: {enum: [ONE_RESTAURANT, MARKETPLACE]}

@@ -1,6 +1,7 @@
 // The page for single-use links (/join#SECRET): invitations and password resets. It redeems the link, logs the user in and
 // opens the page for their role.
 
+import {askAboutAddress} from './accounts/address-question.js';
 import {saving} from './restaurants/kitchen-form.js';
 import {account, ask, get, logIn, logOut, post} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
@@ -131,6 +132,7 @@ async function enter(link, name, password) {
     // It also removes the last person's address and basket. A session that a reset has ended is refused.
     await (account() && logOut().catch(() => {}));
     await logIn(name, password);
+    await (link.purpose === 'RESET' && askAboutAddress());
     location.replace(await work(link));
   } catch (problem) {
     fill(main, h('h1', {}, t('Your account is ready')), notice('warn', h('p', {}, t('You are not logged in yet.'), ' ', problem.message)),

@@ -94,7 +94,8 @@ class AccessPageTest {
     pair("Kitchen", elsewhere);
     Workers.logIn(browser, home + "/kitchen#/account", olga);
 
-    browser.click("#log-out-everywhere", "#end-other-sessions");
+    browser.click("#log-out-everywhere");
+    browser.type("#everywhere-password", Workers.PASSWORD, Keys.ENTER);
     browser.awaitText("dialog [data-entry=Counter]", olga + " has logged out everywhere since.");
     Workers.look(browser, "logged out everywhere");
     browser.picture("logged-out-everywhere");
@@ -108,6 +109,59 @@ class AccessPageTest {
 
     browser.awaitText("dialog [data-entry=Kitchen]", olga + " has changed the password since.");
     assertThat(browser.text("dialog")).contains("ends your PIN").doesNotContain("everywhere since");
+  }
+
+  @Test
+  void the_email_address_is_asked_about_until_it_is_answered_and_another_tab_stays_logged_in() {
+    Customer.send(
+        "PUT",
+        home + "/v1/email",
+        "{\"email\":\"thief@example.org\"}",
+        Workers.session(home, olga));
+    String board = browser.newTab();
+    Workers.logIn(browser, home + "/kitchen", olga);
+    browser.visit(home + "/kitchen#/inbox/" + Customer.RESTAURANT);
+    browser.newTab();
+    browser.visit(home + "/kitchen#/account");
+
+    browser.click("#change-password");
+    browser.type("#old-password", Workers.PASSWORD);
+    browser.type("#new-password", Workers.PASSWORD, Keys.ENTER);
+    browser.awaitText("dialog .address-question", "thief@example.org");
+    Workers.look(browser, "the question about the address");
+    browser.picture("address-question");
+
+    browser.toTab(board);
+    browser.find(Workers.card(Workers.order(home, new String[0])));
+    browser.visit(home + "/#/account");
+    browser.click("#email-panel .address-question [data-do=remove]");
+    browser.awaitGone("#remove-email");
+  }
+
+  @Test
+  void a_single_shop_lists_its_operators_and_offers_to_revoke_the_kit_of_a_removed_one() {
+    Workers.account(home, "Vera", "OPERATOR");
+    String second = "{\"name\":\"Xena\",\"password\":\"correct horse\",\"role\":\"OPERATOR\"}";
+    String[] vera = Workers.session(home, "Vera");
+    Customer.post(home + "/v1/accounts", second, vera);
+    Workers.account(home, "Yuri", "OPERATOR");
+    Customer.post(home + "/v1/sessions/others", "{\"password\":\"correct horse\"}", vera);
+    Workers.putAsOperator(home + "/v1/settings", "{\"business\":\"ONE_RESTAURANT\"}");
+    try {
+      openAccess("Vera");
+
+      browser.click("[data-entry=Xena] [data-do=remove]", "dialog .main");
+      browser.awaitText(".to-check #revocation-offer", "Revoke the kit");
+      assertThat(browser.text(".to-check")).doesNotContain("checked everything");
+      browser.click("[data-operator=Yuri] [data-do=remove]", "dialog .main");
+      browser.awaitText("#operators #revocation-offer", "Revoke the kit");
+      browser.awaitGone("[data-operator=Yuri]");
+      assertThat(browser.count("[data-operator=Vera] button")).isZero();
+      Workers.look(browser, "operators");
+      browser.picture("operators");
+    } finally {
+      Workers.putAsOperator(home + "/v1/settings", "{\"business\":\"MARKETPLACE\"}");
+    }
   }
 
   @Test

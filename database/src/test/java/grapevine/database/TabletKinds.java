@@ -1,4 +1,5 @@
 package grapevine.database;
+import grapevine.ordering.mail.AnswerAddressQuestion;
 
 import grapevine.ordering.Operation;
 import grapevine.ordering.access.GrantAccess;
@@ -57,8 +58,8 @@ final class TabletKinds {
     all.put(
         LogOutEverywhere.class,
         (some, call) -> new LogOutEverywhere(some.pick(Universe.ACCOUNTS), "s-1", null));
-    all.put(
-        RemoveTablet.class, (some, call) -> new RemoveTablet(some.pick(TABLETS), restaurant(some)));
+    all.put(AnswerAddressQuestion.class, (some, call) -> new AnswerAddressQuestion(some.pick(Universe.ACCOUNTS), "s-1", null, some.below(2) == 0));
+all.put(RemoveTablet.class, (some, call) -> new RemoveTablet(some.pick(TABLETS), restaurant(some)));
     all.put(
         RepeatRemovals.class,
         (some, call) ->

@@ -3,6 +3,7 @@
 
 import {loadAccess} from '../accounts/access-entries.js';
 import {toCheckList} from '../accounts/access-to-check.js';
+import {operatorList} from '../accounts/operators.js';
 import {foldedCard} from '../restaurants/kitchen-form.js';
 import {inviting, peopleList, takingOn} from '../restaurants/kitchen-staff.js';
 import {account, get, tablet} from '../shared/api.js';
@@ -40,6 +41,8 @@ export async function accessView({name, argument: id, leaving}) {
   const invitations = isOwner ? openInvitations(id, leaving, access) : null;
   const [webhooks, requirement] = isOwner ? await Promise.all([webhookList(id, leaving, access), requirementForm(path, leaving)]) : [];
   const toCheck = toCheckList(access.entries(), {mayKeep: isOwner, changed: () => Promise.all([refresh(), webhooks?.refreshWebhooks()])});
+  const isSingleShop = await runsOneRestaurant();
+  const operators = isSingleShop && account()?.role === 'OPERATOR' && operatorList(access);
   /** @param {typeof first} found */
   const show = ([staff, paired]) => {
     people.show(staff.items, paired);
@@ -59,11 +62,11 @@ export async function accessView({name, argument: id, leaving}) {
     return part;
   };
   return h('div', {}, h('h1', {}, t('Access')), said, toCheck,
-    people, isOwner && [adding('staff', t('Invite a team member'), inviting(restaurant, refresh), !await runsOneRestaurant() && takingOn(id, refresh)), invitations, requirement],
-    tablets, !tablet() && adding('tablets', t('Pair this device'), pairing(id, path)),
+    people, isOwner && [adding('staff', t('Invite a team member'), inviting(restaurant, refresh), !isSingleShop && takingOn(id, refresh)), invitations, requirement],
+    operators, tablets, !tablet() && adding('tablets', t('Pair this device'), pairing(id, path)),
     webhooks && [h('section', {class: 'panel editor'}, h('h2', {}, t('Webhooks')), h('p', {class: 'soft'}, t('A webhook sends order events to other software, such as your till.')), webhooks),
       adding('webhooks', t('New webhook'), webhookForm(id, webhooks.refresh))],
-    h('p', {class: 'soft'}, account()?.role === 'OPERATOR'
-      ? tParts('The site’s operators, and its webhooks for all restaurants, have access too. They are in {{office}}.', {office: h('a', {href: '/office#/invite'}, t('the office'))})
+    h('p', {class: 'soft'}, operators ? tParts('Webhooks for the whole site are in {{office}}.', {office: h('a', {href: '/office#/webhooks'}, t('the office'))})
+      : account()?.role === 'OPERATOR' ? tParts('The site’s operators, and its webhooks for all restaurants, have access too. They are in {{office}}.', {office: h('a', {href: '/office#/invite'}, t('the office'))})
       : t('The site’s operators have access too.')));
 }

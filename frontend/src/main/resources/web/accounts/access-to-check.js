@@ -2,10 +2,11 @@
 // Lists the access that has outlived its reason, with a button to keep and one to remove each entry.
 
 import {account, post, remove} from '../shared/api.js';
-import {button, confirmed, fill, h, notice, setText, trying} from '../shared/dom.js';
+import {button, fill, h, notice, setText, trying} from '../shared/dom.js';
 import {typed} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {needsCheck, originOf, staffPath} from './access-entries.js';
+import {confirmedDeletion, revocationOffer} from './operators.js';
 
 /** @typedef {import('./access-entries.js').Entry} Entry */
 
@@ -25,6 +26,7 @@ const REASONS = {
   DELETED_ACCOUNT: name => t('The account of {{name}} was deleted.', {name}),
   NEW_OWNER: () => t('The restaurant’s owner has changed.'),
   RESTORE: () => t('The shop was restored from a backup, which can bring back what you removed in its last minutes.'),
+  PASSED_ON: name => t('The access of {{name}} needs a check too.', {name}),
   REVOKED_KIT: () => t('The emergency kit was revoked. Whoever had it could have added this.'),
 };
 
@@ -43,10 +45,6 @@ function pathOf({kind, id, restaurantId = '', name = ''}) {
   return kind === 'TABLET' ? `/v1/restaurants/${encodeURIComponent(restaurantId)}/tablets/${encodeURIComponent(id)}` : kind === 'STAFF' ? staffPath(restaurantId, name)
     : kind === 'WEBHOOK' ? `/v1/webhooks/${id}` : `/v1/accounts/${encodeURIComponent(name)}`;
 }
-
-/** @param {Entry['name']} name the account that is to be deleted */
-export const confirmedDeletion = name => confirmed(t('Delete {{name}}?', {name: typed(name)}),
-  t('Nobody will be able to log in to this account again. This cannot be undone. Its data is kept until it is erased.'), t('Delete account'), t('Keep account'));
 
 /** @param {Entry[]} entries */
 async function keep(entries) {
@@ -73,7 +71,10 @@ export function toCheckList(first, {mayKeep = ['RESTAURANT', 'OPERATOR'].include
   /** @type {Map<string, {entry: Entry, row: HTMLElement, choices: HTMLElement}>} */
   const open = new Map();
 
-  const showLead = () => setText(lead, open.size === 0 ? t('You have checked everything.')
+  /** It is empty until an operator is removed. */
+  const kit = h('div');
+
+  const showLead = () => setText(lead, open.size === 0 ? (kit.hasChildNodes() ? '' : t('You have checked everything.'))
     : mayKeep ? t('These still work. Keep what you know and need, and remove the rest.') : t('These still work. Remove any that you do not know. The owner is asked about the rest.'));
 
   /** @type {(entries: Entry[], work: () => Promise<unknown>, done: string) => Promise<unknown>} */
@@ -92,7 +93,8 @@ export function toCheckList(first, {mayKeep = ['RESTAURANT', 'OPERATOR'].include
   const keeping = entries => decide(entries, () => keep(entries), t('Kept.'));
   /** @param {Entry} entry A deleted account cannot be brought back. */
   const removing = async entry => (entry.kind !== 'OPERATOR' || await confirmedDeletion(entry.name))
-    && decide([entry], () => remove(pathOf(entry)), entry.kind === 'TABLET' ? t('Removed. Any unsent sales wait until a manager logs in on it.') : t('Removed.'));
+    && decide([entry], () => remove(pathOf(entry)).then(() => entry.kind === 'OPERATOR' && fill(kit, revocationOffer())),
+      entry.kind === 'TABLET' ? t('Removed. Any unsent sales wait until a manager logs in on it.') : t('Removed.'));
   const all = button(t('Keep all of these'), () => keeping([...open.values()].map(({entry}) => entry)), {class: 'quiet', 'data-do': 'keep-all'});
 
   /** @param {Entry} entry */
@@ -120,7 +122,7 @@ export function toCheckList(first, {mayKeep = ['RESTAURANT', 'OPERATOR'].include
     element.hidden = list.childElementCount === 0;
   };
 
-  fill(element, h('h2', {}, t('Check this access')), lead, list, said, all);
+  fill(element, h('h2', {}, t('Check this access')), lead, list, kit, said, all);
   show(first);
   return Object.assign(element, {show});
 }

@@ -1,16 +1,20 @@
 // Login, sign-up and logout, for all pages.
 
 import {signUpEmail} from '../contacts/email.js';
-import {account, logIn, logOut, onPasswordRequired, signUp} from '../shared/api.js';
+import {account, logIn, logOut, onNewSession, onPasswordRequired, onSession, signUp} from '../shared/api.js';
 import {button, field, h, notice, submitted} from '../shared/dom.js';
 import {t, tParts} from '../shared/i18n.js';
 import {privacyLink} from '../shared/privacy-link.js';
+import {read} from '../shared/store.js';
+import {askAboutAddress} from './address-question.js';
 import {forgotten} from './forgotten.js';
 import {logOutEverywhere} from './log-out-everywhere.js';
 import {changePassword} from './password.js';
 import {askForPassword} from './reauthentication.js';
 
 onPasswordRequired(askForPassword);
+onSession((me, why) => me && why === '' && askAboutAddress());
+onNewSession(() => read('push') && import('../contacts/push-preferences.js').then(({renewAll}) => renewAll()));
 
 /**
  * A form to log in or sign up.

@@ -1,11 +1,10 @@
 // The dialog in which the logged-in user changes their password.
 
-import {account, put} from '../shared/api.js';
-import {answerOf, button, checkbox, complaint, field, fill, h, notice, submitted, unlessBusy} from '../shared/dom.js';
+import {account} from '../shared/api.js';
+import {answerOf, button, checkbox, complaint, field, fill, h, submitted, unlessBusy} from '../shared/dom.js';
 import {t} from '../shared/i18n.js';
-import {toCheckList} from './access-to-check.js';
 import {forgotten} from './forgotten.js';
-import {whatElseEnded} from './log-out-everywhere.js';
+import {afterEnding, endingSessions} from './ended-sessions.js';
 
 export function changePassword() {
   const old = field(t('Current password'), {id: 'old-password', type: 'password', required: true, autocomplete: 'current-password'});
@@ -15,15 +14,13 @@ export function changePassword() {
   const said = h('div', {'aria-live': 'assertive'});
   const press = h('button', {type: 'submit', class: 'main', id: 'save-password'}, t('Change password'));
   const close = label => button(label, () => dialog.close(), {class: 'quiet', 'data-do': 'close'});
+  const send = endingSessions('PUT', '/v1/password');
   const save = async () => {
     [old, next].forEach(each => each.say(''));
     fill(said);
     try {
-      const {toCheck = []} = await put('/v1/password', {oldPassword: old.input.value, password: next.input.value});
-      const done = close(t('Close'));
-      fill(form, notice('good', h('p', {}, t('Your password has been changed. You have been logged out on all other devices.'), ' ',
-        whatElseEnded())), toCheckList(toCheck), done);
-      done.focus();
+      const {toCheck} = await send({oldPassword: old.input.value, password: next.input.value});
+      afterEnding(form, t('Your password has been changed. You have been logged out on all other devices.'), toCheck, close(t('Close')));
     } catch (problem) {
       const wrong = {'/oldPassword': old, '/password': next}[problem.document?.pointer];
       wrong ? wrong.say(problem.message) : fill(said, complaint(problem));

@@ -1,5 +1,6 @@
 // The fields and notices for a customer's email address: at checkout, at sign-up, on the order page and in the account.
 
+import {addressQuestion, onAddressChange} from '../accounts/address-question.js';
 import {get, post, put, remove, wait} from '../shared/api.js';
 import {button, field, fill, h, notice, submitted} from '../shared/dom.js';
 import {when} from '../shared/format.js';
@@ -123,9 +124,12 @@ export function emailPanel(me, leaving) {
       email, h('p', {class: 'actions'}, found.mailIsOn && send,
       found.email && button(t('Remove'), () => act(() => remove(PATH), () => t('Your email address has been removed.')), {class: 'quiet', id: 'remove-email'})));
     element.hidden = !found.mailIsOn && !found.email && !news;
-    fill(element, h('h2', {id: 'email-title', tabindex: -1}, t('Email')), news && notice('good', h('p', {}, news)), keptBack(found), unconfirmed(found, me), form);
+    fill(element, h('h2', {id: 'email-title', tabindex: -1}, t('Email')), news && notice('good', h('p', {}, news)), found.reasonToCheck && addressQuestion(found.email),
+      keptBack(found), unconfirmed(found, me), form);
   };
-  get(PATH, {signal: leaving}).then(found => show(remembered(found)), () => {});
+  const look = () => get(PATH, {signal: leaving}).then(found => show(remembered(found)), () => {});
+  onAddressChange(look, leaving);
+  look();
   return element;
 }
 
@@ -133,12 +137,12 @@ const unconfirmed = ({email, confirmed, mailIsOn}, {role}) => mailIsOn && !confi
   h('p', {id: 'unconfirmed'}, t('Your account has no confirmed email address, so you cannot reset a forgotten password.'), ' ',
     email ? t('Open the link we sent to {{email}}, or request a new one.', {email}) : t('Add one here.')));
 
-function standing({email, confirmed, mailIsOn}, {role}) {
+function standing({email, confirmed, mailIsOn, reasonToCheck}, {role}) {
   if (!mailIsOn) {
     return t('This site is not sending emails at the moment.');
   }
   if (confirmed) {
-    return role === 'OPERATOR' ? t('Confirmed. We send order updates to this address.') : t('Confirmed. We send order updates and password reset links to this address.');
+    return role === 'OPERATOR' || reasonToCheck ? t('Confirmed. We send order updates to this address.') : t('Confirmed. We send order updates and password reset links to this address.');
   }
   const uses = role === 'OPERATOR' ? t('Once you confirm this address, we will send order updates to it.')
     : t('Once you confirm this address, we will send order updates and password reset links to it.');

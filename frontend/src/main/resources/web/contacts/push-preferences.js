@@ -51,6 +51,14 @@ export const renew = wish => inTurn(async () => {
   }
 });
 
+/** The cluster ends subscriptions with their session, so a new session has to send them all again. */
+export const renewAll = () => inTurn(async () => {
+  for (const {wish} of kept().filter(each => isOn(each.wish))) {
+    // Its own page sends it again when it opens, and says what is wrong.
+    await send(wish).catch(() => {});
+  }
+});
+
 async function send(wish) {
   const accountId = account()?.id;
   const {applicationServerKey} = await get('/v1/push-key', BRIEFLY);

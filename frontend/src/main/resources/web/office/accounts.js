@@ -1,12 +1,12 @@
 // The operator's view of accounts: approving couriers, resetting passwords and deleting accounts.
 
-import {confirmedDeletion, toCheckList} from '../accounts/access-to-check.js';
+import {toCheckList} from '../accounts/access-to-check.js';
+import {confirmedDeletion, revocationOffer} from '../accounts/operators.js';
 import {account, get, put, remove} from '../shared/api.js';
 import {fill, h, notice} from '../shared/dom.js';
 import {typed, when, word} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
 import {address} from '../shared/router.js';
-import {revocationOffer} from './backups.js';
 import {dataRequestLinks} from './data-requests.js';
 import {action, issued, saying, sought} from './parts.js';
 import {resetButton} from './second-factor.js';

@@ -134,10 +134,6 @@ function revocationPanel({revocation}, leaving) {
     h('p', {class: 'actions'}, revoke), said);
 }
 
-/** For the moment when an operator is removed. */
-export const revocationOffer = () => h('div', {id: 'revocation-offer'}, notice('warn',
-  h('p', {}, t('This operator may still have an emergency kit, which gives full control of the shop.'), ' ', h('a', {href: address('backups')}, t('Revoke the kit')))));
-
 /**
  * @param {Api<'Backups'>} backups
  * @param {() => void} changed

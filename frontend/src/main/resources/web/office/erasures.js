@@ -1,5 +1,6 @@
 // The operator's list of erasures, with what each one is waiting for.
 
+import {revocationOffer} from '../accounts/operators.js';
 import {followErasure, progressUrl, STAGES} from '../erasure/progress.js';
 import {get, withQuery} from '../shared/api.js';
 import {field, fill, h} from '../shared/dom.js';
@@ -8,7 +9,6 @@ import {t, tParts} from '../shared/i18n.js';
 import {publicOrigin} from '../shared/link-box.js';
 import {paged} from '../shared/paged.js';
 import {address, go} from '../shared/router.js';
-import {revocationOffer} from './backups.js';
 import {doubtedDateNotice} from './date.js';
 import {retentionHint} from './retention.js';
 

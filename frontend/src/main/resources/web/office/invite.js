@@ -1,6 +1,7 @@
 // Creates and withdraws invitation links for restaurant owners and operators.
 
 import {loadAccess} from '../accounts/access-entries.js';
+import {operatorList} from '../accounts/operators.js';
 import {h} from '../shared/dom.js';
 import {t, tParts} from '../shared/i18n.js';
 import {openInvitations} from '../shared/invitations.js';
@@ -17,15 +18,10 @@ export async function inviteView({leaving}) {
     h('h1', {}, t('Invite')), !await runsOneRestaurant() && ownerInvitation(refresh),
     invitation('OPERATOR', t('An operator'), t('Join our Grapevine site as an operator.'),
       t('Like you, operators can view any order, reset any password and change the settings.'), refresh),
-    invitations, operators(access),
+    invitations, operatorList(access),
     h('p', {class: 'soft'}, t('Owners invite their managers, cooks and drivers in the kitchen, under Settings.')),
   ];
 }
-
-/** Accounts from before access was recorded have no entry, so the search has the last word. */
-const operators = access => h('section', {class: 'panel editor', id: 'operators'}, h('h2', {}, t('Operators')),
-  h('ul', {class: 'plain'}, access.entries().filter(({kind}) => kind === 'OPERATOR').map(({id, name}) => h('li', {}, h('strong', {}, h('bdi', {}, name)), ' ', access.note('OPERATOR', id)))),
-  h('p', {class: 'hint'}, tParts('Operators from before this was recorded are not listed. To remove an operator, {{find}} and delete it.', {find: h('a', {href: address('find')}, t('find the account'))})));
 
 export const ownerInvitation = onInvited => invitation('OWNER', t('The owner of a new restaurant'), t('Open your restaurant on Grapevine.'),
   tParts('The invited owner creates an account and adds the restaurant. If it is already listed, {{find}} and invite its owner there.',

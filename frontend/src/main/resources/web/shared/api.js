@@ -187,7 +187,7 @@ export function seen(token, covered = new Set()) {
 }
 
 /** During an upgrade, another front end may be of the previous release, whose CORS rules refuse this header. */
-const showsDevice = ({path}, from) => path === '/v1/sessions' && read('device') && (from === location.origin || isAvailable('knownDevices'));
+const showsDevice = ({path, replacesSession}, from) => (path === '/v1/sessions' || replacesSession) && read('device') && (from === location.origin || isAvailable('knownDevices'));
 
 /** Tries a call once, at the current front end or at the side that has its order. */
 async function attempt(call, signal) {
@@ -383,6 +383,13 @@ export async function call(method, path, body, options = {}) {
   return send().catch(async problem => problem.code === 'PASSWORD_REQUIRED' && await askForPassword() ? send() : Promise.reject(problem));
 }
 
+const newSessionListeners = new Set();
+
+/** Calls the listener when this tab has got a new session in place of one that has ended, as after a new password. */
+export function onNewSession(listener) {
+  newSessionListeners.add(listener);
+}
+
 const deliver = (request, options) => request.replacesSession ? replaceSession(request, options) : persist(request, options);
 
 /**
@@ -397,7 +404,10 @@ async function replaceSession(request, options) {
     const answer = await persist(request, options);
     const {session, expiresAt, authenticatedAt, account: owner, device} = answer.json;
     // Somebody may have logged out in the meantime.
-    session && loggedInId() === accountId && keepSession({session, expiresAt, authenticatedAt, account: owner, device});
+    if (session && loggedInId() === accountId) {
+      keepSession({session, expiresAt, authenticatedAt, account: owner, device});
+      newSessionListeners.forEach(listener => listener());
+    }
     return answer;
   } finally {
     mark(undefined);

@@ -147,7 +147,7 @@ operate();
             .put("/v1/tablet/report", "{'after':0,'through':0,'last':0,'sales':[]}"));
     done(owner.put("/v1/pin", "{'pin':'402917'}"));
     done(owner.get(at + "/tablets"));
-    done(owner.delete("/v1/sessions/others"));
+    owner = owner.withSessionOf(owner.logOutEverywhere());
     done(owner.get("/v1/access?restaurantId=" + shop.id()));
     done(
         owner.post(
@@ -557,6 +557,7 @@ operate();
     String address = "{\"email\":\"eve@example.org\"}";
     put("/v1/email", address, eve);
     done(frontEnd.get("/v1/email", eve));
+    post("/v1/email/kept", address, eve);
     post("/v1/email/confirmation", address, eve);
     MailTokensAndHashes mail = new MailTokensAndHashes(RunningFrontEnd.KEY);
     String order = post("/v1/orders", Basket.order(), eve).text("id");
@@ -612,11 +613,9 @@ operate();
     done(frontEnd.get("/v1/messages", session));
     post("/v1/messages/read", "{\"ids\":[\"" + sent.text("id") + "\"]}", session);
     put("/v1/sessions", "{}", session);
-    put(
-        "/v1/password",
-        "{\"oldPassword\":\"correct horse\",\"password\":\"battery staple\"}",
-        session);
-    delete("/v1/sessions", session);
+    String change = "{\"oldPassword\":\"correct horse\",\"password\":\"battery staple\"}";
+    String next = done(frontEnd.put("/v1/password", change, session)).text("session");
+    delete("/v1/sessions", "Authorization", "Bearer " + next);
     delete("/v1/accounts/ann", OPERATOR);
   }
 

@@ -104,8 +104,11 @@ final class Scene {
   private final Map<String, String> names = new HashMap<>();
   private String orderId;
 
-  /** Whether the request ends the other sessions of its account, so that it needs a twin. */
+  /** Whether the request ends the sessions of its account, so that it needs a twin. */
   private boolean needsTwin;
+
+/** Whether the caller must have the email address that the request names. */
+private boolean needsAddress;
 
   Scene(RunningFrontEnd frontEnd, int number) {
     this.frontEnd = frontEnd;
@@ -154,7 +157,8 @@ final class Scene {
    */
   void prepare(Sample sample, boolean isRefused) {
     String path = sample.operation().path();
-    needsTwin = path.equals("/v1/password");
+    needsTwin = List.of("/v1/password", "/v1/sessions/others").contains(path);
+needsAddress = path.equals("/v1/email/kept");
     if (path.endsWith("/approval") || path.endsWith("/staff/{name}")) {
       names.put("name", "courier" + number);
       frontEnd.bearer("courier" + number, Role.COURIER);
@@ -432,15 +436,16 @@ final class Scene {
     if (needsTwin) {
       signUp(frontEnd, account, customerId);
     }
-    return SESSIONS.sign(
-        session(
-            needsTwin ? customerId : account,
+    giveAddress(account);
+return SESSIONS.sign(session(needsTwin ? customerId : account,
             ACCOUNTS.get(account),
             customerId,
             SessionSigner.LIFETIME_MILLIS));
   }
 
-  private String signedUp(Session session) {
+  private void giveAddress(String accountId) { if (needsAddress) { frontEnd.cluster().make(new SetEmail(accountId, "ann@example.org", null, 1)); } }
+
+private String signedUp(Session session) { giveAddress(session.accountId());
     frontEnd.cluster().signUp(session);
     return SESSIONS.sign(session);
   }

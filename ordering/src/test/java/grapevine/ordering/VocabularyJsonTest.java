@@ -1,4 +1,5 @@
 package grapevine.ordering;
+import grapevine.ordering.mail.AnswerAddressQuestion;
 
 import grapevine.ordering.secondfactor.AccountNotice;
 import grapevine.ordering.secondfactor.CountWrongCode;
@@ -252,7 +253,13 @@ class VocabularyJsonTest {
         {"op":"keep-access","entries":[{"kind":"TABLET","id":"t","restaurantId":"r"}]}\
         """);
     assertReadsBack(
-        new LogOutEverywhere("a", "s", null),
+        new AnswerAddressQuestion("a", "s", 1, true),
+        Operation.class,
+        """
+        {"op":"answer-address-question","accountId":"a","sessionId":"s","passwordTurn":1,\
+        "keepsConfirmed":true}\
+        """);
+    assertReadsBack(new LogOutEverywhere("a", "s", null),
         Operation.class,
         """
         {"op":"log-out-everywhere","accountId":"a","keptSession":"s"}\

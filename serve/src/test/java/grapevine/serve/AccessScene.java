@@ -146,8 +146,8 @@ final class AccessScene {
   List<JsonNode> logOutEverywhere() throws Exception {
     guarded.logOutEverywhere();
     return toCheck(
-        logIn(name("manager")).done("DELETE /v1/sessions/others", ""),
-        logIn(name("deputy")).done("DELETE /v1/sessions/others", ""));
+        logIn(name("manager")).done("POST /v1/sessions/others", "{'password':'%s'}", PASSWORD),
+        logIn(name("deputy")).done("POST /v1/sessions/others", "{'password':'%s'}", PASSWORD));
   }
 
   List<JsonNode> dismiss() throws Exception {

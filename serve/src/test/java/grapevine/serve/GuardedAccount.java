@@ -49,7 +49,7 @@ final class GuardedAccount {
 
   void logOutEverywhere() throws Exception {
     String body = "{'password':'%s','code':'%s'}";
-    session.done("DELETE /v1/sessions/others", body, password, recoveryCodes.next().asText());
+    session.done("POST /v1/sessions/others", body, password, recoveryCodes.next().asText());
   }
 
   private String appCode() {

@@ -47,6 +47,9 @@ public final class FeatureLevel {
   /** A removal of dishes from a colleague's paid sale can wait for a manager. */
   public static final int WAITING_REMOVALS = 13;
 
+  /** The question about an account's email address stays open, and stops its reset links. */
+  public static final int ADDRESS_QUESTIONS = 13;
+
   /** Sent by both ends of a link before it opens. */
   public static final String HEADER = "Grapevine-Level";
 

@@ -134,8 +134,20 @@ this.operators = operators;
    */
   public Endpoint lastWrite(
       Function<ApiCallContext, CompletableFuture<Optional<Reply>>> retry, Work work) {
+    return lastWrite(IdempotencyKey::of, retry, work);
+  }
+
+  /** The same, but the key may be left out. Such a request cannot be retried. */
+  public Endpoint lastRepeatableWrite(
+      Function<ApiCallContext, CompletableFuture<Optional<Reply>>> retry, Work work) {
+    return lastWrite(IdempotencyKey::ofOrFresh, retry, work);
+  }
+
+  private Endpoint lastWrite(
+      Function<ApiRequest, IdempotencyKey> keyOf,
+      Function<ApiCallContext, CompletableFuture<Optional<Reply>>> retry, Work work) {
     return request -> {
-      IdempotencyKey key = IdempotencyKey.of(request);
+      IdempotencyKey key = keyOf.apply(request);
       return run(
           request,
           authenticator.identify(request, key),

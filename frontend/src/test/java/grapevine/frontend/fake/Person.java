@@ -76,7 +76,10 @@ public final class Person {
         frontEnd, "Authorization", "Bearer " + done(loggedIn).path("session").asText());
   }
 
-  public HttpAnswer get(String path) {
+  /** Ends this person's session too. The answer has the new one. */
+public HttpAnswer logOutEverywhere() { return post("/v1/sessions/others", "{'password':'" + FakeCluster.PASSWORD + "'}"); }
+
+public HttpAnswer get(String path) {
     return frontEnd.get(path, headers());
   }
 

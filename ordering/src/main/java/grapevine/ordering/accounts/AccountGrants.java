@@ -11,7 +11,7 @@ import java.util.TreeMap;
  *
  * @param passwordTurn how often the password has changed, or the account has logged out everywhere.
  *     Sessions of earlier turns have ended
- * @param keptSession the session that made the last change, and goes on; null after a reset
+ * @param keptSession the session that the last change has opened; null after a reset. In old data it is the session that made the change, which goes on
  * @param jobs by restaurant
  * @param addressTurn how often the email address has changed; null, and then not written, for 0.
  *     Reset links of earlier turns have ended

@@ -1,4 +1,5 @@
 package grapevine.ordering.accounts;
+import grapevine.ordering.grants.AddressQuestion;
 
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
@@ -10,10 +11,10 @@ import grapevine.ordering.grants.Removal;
 import java.util.Optional;
 
 /**
- * Forced update: replaces a password, and ends the account's other sessions.
+ * Forced update: replaces a password, and ends the account's sessions.
  *
  * @param turn that of the password which the caller has shown. If it has changed since, this fails
- * @param keptSession null to end all sessions
+ * @param keptSession the id of the session that the caller gets; null for a reset
  */
 public record ChangePassword(
     String accountId, PasswordHash passwordHash, int turn, String keptSession)
@@ -42,6 +43,7 @@ public record ChangePassword(
     access.recordEnding(Ending.NEW_PASSWORD, accountId, null);
     access.recordRemoval(
         Removal.of(Removal.Kind.PASSWORD, accountId, null, keptSession).withPasswordTurn(turn + 1));
-    return ForcedResult.DONE;
+    AddressQuestion.after(Ending.NEW_PASSWORD).store(accountId, state);
+return ForcedResult.DONE;
   }
 }

@@ -1,4 +1,5 @@
 package grapevine.ordering.accounts;
+import grapevine.ordering.grants.AddressQuestion;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Bounds;
@@ -14,9 +15,10 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Forced update: ends all sessions of an account but one, as a new password does.
+ * Forced update: ends all sessions of an account, as a new password does.
  *
- * @param passwordTurn that of the kept {@link Session}
+ * @param keptSession the id of the session that the caller gets
+ * @param passwordTurn the account's when the caller showed the password; null for 0
  */
 @NullMarked
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -43,6 +45,7 @@ public record LogOutEverywhere(String accountId, String keptSession, @Nullable I
     access.recordRemoval(
         Removal.of(Removal.Kind.SESSIONS, accountId, null, keptSession)
             .withPasswordTurn(next.passwordTurn()));
-    return ForcedResult.DONE;
+    AddressQuestion.after(Ending.LOGOUT_EVERYWHERE).store(accountId, state);
+return ForcedResult.DONE;
   }
 }

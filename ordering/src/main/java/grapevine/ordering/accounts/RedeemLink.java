@@ -1,4 +1,5 @@
 package grapevine.ordering.accounts;
+import grapevine.ordering.grants.AddressQuestion;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Bounds;
@@ -81,8 +82,9 @@ public record RedeemLink(
 
   private ForcedResult use(OneTimeLink link, ForcedState state) {
     if (passwordHash != null) {
-      return new ChangePassword(link.accountId(), passwordHash, link.passwordTurn(), null)
-          .decide(state);
+      ForcedResult changed = new ChangePassword(link.accountId(), passwordHash, link.passwordTurn(), null).decide(state);
+if (changed instanceof ForcedResult.Done) { AddressQuestion.afterReset(linkId, link.accountId(), state); }
+return changed;
     }
     if (newAccount == null) {
       return grant(link, accountId, state);

@@ -42,8 +42,8 @@ public enum AccessKind {
   ORDER_LINK(STAYS, STAYS, STAYS, STAYS, STAYS, STAYS, FADES),
   /** The link that confirms an email address. */
   CONFIRMATION_LINK(STAYS, STAYS, STAYS, ENDS, STAYS, STAYS, ENDS),
-  /** An account's confirmed address, which gets the links that reset its password. */
-  EMAIL_ADDRESS(STAYS, STAYS, STAYS, ENDS, STAYS, STAYS, STAYS),
+  /** An account's confirmed address, which gets the links that reset its password. Its {@link AddressQuestion} is put to the person, and not to an owner. */
+  EMAIL_ADDRESS(ASKS, ASKS, STAYS, ENDS, STAYS, STAYS, STAYS),
   /** The secret that an account shares with an authenticator app. */
   SECOND_FACTOR(STAYS, STAYS, STAYS, ENDS, STAYS, STAYS, STAYS),
   /** A restore can forget which recovery codes were used, so it ends them all. */
@@ -67,7 +67,10 @@ public enum AccessKind {
     this.outcomes = List.of(outcomes);
   }
 
-  // The cells are in the order of the endings.
+  /** Whether any ending asks about it. */
+public boolean canBeQuestioned() { return outcomes.contains(ASKS); }
+
+// The cells are in the order of the endings.
   @SuppressWarnings("EnumOrdinal")
   public Outcome after(Ending ending) {
     return outcomes.get(ending.ordinal());

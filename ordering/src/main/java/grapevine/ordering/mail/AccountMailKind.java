@@ -17,8 +17,10 @@ import java.util.Optional;
 public enum AccountMailKind {
   CONFIRM,
   RESET,
-  TEST,
-  SECOND_FACTOR_ENROLLED,
+  /** In place of a reset link, for an address that is in question. */
+RESET_STOPPED,
+TEST,
+SECOND_FACTOR_ENROLLED,
   SECOND_FACTOR_REPLACED,
   SECOND_FACTOR_REMOVED,
   SECOND_FACTOR_RESET,

@@ -12,7 +12,8 @@ public final class MailOperationTypes {
           new OperationType("request-mail", RequestConfirmationMail.class),
           new OperationType("request-reset", RequestPasswordReset.class),
           new OperationType("confirm-address", ConfirmEmailAddress.class),
-          new OperationType("stop-mail", SetMailOptOut.class));
+          AnswerAddressQuestion.TYPE,
+new OperationType("stop-mail", SetMailOptOut.class));
 
   private MailOperationTypes() {}
 }

@@ -1,4 +1,8 @@
 package grapevine.ordering.mail;
+import grapevine.ordering.grants.Ending;
+import grapevine.common.release.FeatureLevel;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.ordering.grants.AddressQuestion;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeName;
@@ -18,7 +22,10 @@ public sealed interface MailQuery<A extends Answer> extends Query<A> {
     }
   }
 
-  record FoundRecipient(Recipient recipient, boolean mailIsOn) implements Answer {}
+  /**
+ * @param reasonToCheck that of the account's open {@link AddressQuestion}; else null
+ */
+record FoundRecipient(Recipient recipient, boolean mailIsOn, @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Level13.class) Ending reasonToCheck) implements Answer {}
 
   /**
    * Finds the accounts whose last confirmed address has this hash.

@@ -1,4 +1,5 @@
 package grapevine.ordering.mail;
+import grapevine.ordering.grants.AddressQuestion;
 
 import grapevine.common.region.Translator;
 import grapevine.ordering.Answer;
@@ -53,7 +54,7 @@ public record MailReader(FactReader facts, ReceiptReader receipts) {
   public Answer answer(MailQuery<?> query) throws CommittedState.Outdated {
     if (query instanceof MailQuery.GetRecipient get) {
       return new MailQuery.FoundRecipient(
-          Recipient.read(get.person(), facts), facts.settings().sendsMail());
+          Recipient.read(get.person(), facts), facts.settings().sendsMail(), AddressQuestion.<CommittedState.Outdated>of(get.person(), facts::find).reason());
     }
     if (query instanceof MailQuery.GetOrderStatusText get) {
       return news(get.orderId(), Translator.of(facts.region(), get.language()))

@@ -1,4 +1,5 @@
 package grapevine.frontend.api.accounts;
+import grapevine.ordering.access.Grantor;
 
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ClusterEndpointWrapper;
@@ -61,28 +62,34 @@ record AccessApi(ClusterEndpointWrapper calls, OperatorPermissions operators) {
     String restaurantId =
         call.request().parameters().sent("restaurantId").map(PathIds::restaurant).orElse(null);
     return checkRequest(call, Permission.MANAGE, restaurantId)
-        .thenCompose(checked -> items(call, restaurantId))
-        .thenApply(items -> listing(call, items));
+        .thenCompose(checked -> questions(call, restaurantId)).thenApply(questions -> listing(call, questions, restaurantId));
   }
 
   /** Entries that need no check any more are skipped, so a second tap succeeds too. */
   private CompletableFuture<Reply> keep(ApiCallContext call) {
     KeepRequest body = call.body(KeepRequest.class);
     return checkRequest(call, Permission.OWN, body.restaurantId())
-        .thenCompose(checked -> items(call, body.restaurantId()))
-        .thenCompose(
-            items -> {
-              List<AccessEntry> kept =
-                  items.stream()
-                      .filter(item -> !item.reasonsToCheck().isEmpty())
-                      .map(ListAccess.Item::entry)
-                      .filter(entry -> body.entries().contains(new Kept(entry.kind(), entry.id())))
-                      .toList();
-              return ForcedCall.decide(
-                  call, body, new KeepAccess(kept, GrantWrapper.grantor(call)));
-            })
-        .thenCompose(done -> ApiCallContext.afterAWrite(items(call, body.restaurantId())))
-        .thenApply(items -> listing(call, items));
+        .thenCompose(checked -> questions(call, body.restaurantId()))
+        .thenCompose(questions -> keep(call, body, questions))
+        .thenCompose(done -> ApiCallContext.afterAWrite(questions(call, body.restaurantId())))
+        .thenApply(questions -> listing(call, questions, body.restaurantId()));
+  }
+
+  private static CompletableFuture<Void> keep(
+      ApiCallContext call, KeepRequest body, AccessQuestions questions) {
+    Set<Kept> wanted = Set.copyOf(body.entries());
+    List<AccessEntry> kept =
+        questions.at(body.restaurantId()).stream()
+            .map(ListAccess.Item::entry)
+            .filter(questions::isQuestioned)
+            .filter(entry -> wanted.contains(new Kept(entry.kind(), entry.id())))
+            .toList();
+    Grantor keeper = GrantWrapper.grantor(call);
+    CompletableFuture<Void> allowed =
+        keeper == null || kept.isEmpty()
+            ? CompletableFuture.completedFuture(null)
+            : QuestionedKeeper.clearOrRefuse(call, keeper.accountId(), questions);
+    return allowed.thenCompose(done -> ForcedCall.decide(call, body, new KeepAccess(kept, keeper)));
   }
 
   /** Checks the caller, and that the restaurant exists. */
@@ -95,14 +102,13 @@ record AccessApi(ClusterEndpointWrapper calls, OperatorPermissions operators) {
         : allowed.thenCompose(done -> ShownLink.restaurantName(call, restaurantId));
   }
 
-  private static CompletableFuture<List<ListAccess.Item>> items(
+  private static CompletableFuture<AccessQuestions> questions(
       ApiCallContext call, @Nullable String restaurantId) {
     List<String> restaurants = restaurantId == null ? List.of() : List.of(restaurantId);
-    return call.ask(new ListAccess(restaurants, restaurantId == null, call.nowMillis()))
-        .thenApply(seen -> seen.answer().items());
+    return call.ask(AccessQuestions.query(restaurants, call.nowMillis())).thenApply(seen -> new AccessQuestions(seen.answer().items()));
   }
 
-  private Reply listing(ApiCallContext call, List<ListAccess.Item> items) {
+  private Reply listing(ApiCallContext call, AccessQuestions questions, @Nullable String restaurantId) { List<ListAccess.Item> items = questions.at(restaurantId);
     boolean isOwner =
         operators.isOperator(call)
             || items.stream()
@@ -115,7 +121,7 @@ record AccessApi(ClusterEndpointWrapper calls, OperatorPermissions operators) {
         new Listing(
             items.stream()
                 .filter(item -> isOwner || !ONLY_FOR_OWNERS.contains(item.entry().kind()))
-                .map(ShownAccess::of)
+                .map(questions::shown)
                 .toList()));
   }
 }

@@ -1,4 +1,9 @@
 package grapevine.frontend.api.accounts;
+import grapevine.ordering.accounts.Account;
+import grapevine.ordering.grants.Ending;
+import grapevine.ordering.mail.MailQuery;
+import java.util.stream.Stream;
+import java.util.function.Function;
 
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.ordering.access.ListAccess;
@@ -33,27 +38,48 @@ final class AccessToCheck {
         .thenCompose(
             owned -> {
               managed.addAll(owned.answer().restaurantIds());
-              return find(
-                  call,
-                  new ListAccess(List.copyOf(managed), role == Role.OPERATOR, call.nowMillis()),
-                  item -> accountId.equals(item.responsibleId()));
+              return find(call, List.copyOf(managed), questions -> questions.from(accountId));
             });
+  }
+
+  /** The same with the account's email address first, for the person who has caused the ending. */
+  static CompletableFuture<List<ShownAccess>> afterOwnEnding(
+      ApiCallContext call, Account account, Ending ending) {
+    return addressOf(call, account.id(), ending)
+        .thenCompose(
+            address ->
+                ofAccount(call, account.id(), account.role(), account.standingOrFirst().jobs())
+                    .thenApply(granted -> Stream.concat(address.stream(), granted.stream()).toList()));
+  }
+
+  /** Empty if the account has no email address. */
+  static CompletableFuture<List<ShownAccess>> addressOf(
+      ApiCallContext call, String accountId, Ending ending) {
+    return call.readBack(new MailQuery.GetRecipient(accountId))
+        .thenApply(
+            seen ->
+                Stream.ofNullable(seen.answer().recipient().email())
+                    .map(set -> ShownAccess.ofAddress(accountId, set.email(), ending))
+                    .toList());
   }
 
   /** All of one restaurant. */
   static CompletableFuture<List<ShownAccess>> ofRestaurant(
       ApiCallContext call, String restaurantId) {
-    return find(call, new ListAccess(List.of(restaurantId), false, call.nowMillis()), item -> true);
+    return find(call, List.of(restaurantId), questions -> questions.at(restaurantId));
   }
 
   private static CompletableFuture<List<ShownAccess>> find(
-      ApiCallContext call, ListAccess query, Predicate<ListAccess.Item> isWanted) {
-    return call.readBack(query)
+      ApiCallContext call,
+      List<String> restaurantIds,
+      Function<AccessQuestions, List<ListAccess.Item>> wanted) {
+    return call.readBack(AccessQuestions.query(restaurantIds, call.nowMillis()))
+        .thenApply(seen -> new AccessQuestions(seen.answer().items()))
         .thenApply(
-            seen ->
-                seen.answer().items().stream()
-                    .filter(item -> !item.reasonsToCheck().isEmpty() && isWanted.test(item))
-                    .map(ShownAccess::of)
+            questions ->
+                wanted.apply(questions).stream()
+                    .filter(item -> questions.isQuestioned(item.entry()))
+                    .map(questions::shown)
                     .toList());
   }
 }

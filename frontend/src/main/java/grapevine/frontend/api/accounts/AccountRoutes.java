@@ -32,13 +32,15 @@ public final class AccountRoutes {
  new SessionApi(calls, passwords, attempts, codes, keys, opener).addTo(router);
  new SecondFactorApi(calls, opener, box, operators.key().recoveryCodeKey()).addTo(router);
  new OthersSecondFactorApi(calls, operators).addTo(router);
-    new PasswordChangeApi(calls, passwords, attempts).addTo(router);
-    new LogoutEverywhereApi(calls).addTo(router);
+    PasswordCheck check = new PasswordCheck(passwords, attempts, codes);
+SessionReplacement replacement = new SessionReplacement(calls, opener, check);
+router.bind("changePassword", replacement.endpoint(new PasswordChangeApi(check)));
+router.bind("logOutEverywhere", replacement.endpoint(new LogoutEverywhereApi(check)));
     new OwnerApi(calls, operators).addTo(router);
     new AccessApi(calls, operators).addTo(router);
     new StaffApi(calls).addTo(router);
     new OneTimeLinkApi(calls, operators, signer).addTo(router);
     new RedeemLinkApi(calls, passwords, attempts, codes).addTo(router);
-    return new PasswordCheck(passwords, attempts, codes);
+    return check;
   }
 }

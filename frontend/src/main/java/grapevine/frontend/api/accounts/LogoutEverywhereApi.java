@@ -1,35 +1,62 @@
 package grapevine.frontend.api.accounts;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import grapevine.frontend.api.ApiCallContext;
-import grapevine.frontend.api.CallerPermissions;
-import grapevine.frontend.api.ClusterEndpointWrapper;
-import grapevine.frontend.api.ForcedCall;
-import grapevine.frontend.http.Reply;
-import grapevine.frontend.http.Router;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Operation;
+import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.LogOutEverywhere;
-import grapevine.ordering.accounts.Session;
+import grapevine.ordering.grants.Ending;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** Ends the sessions of the caller's account. */
+/**
+ * {@code POST /v1/sessions/others}: ends all sessions of the caller's account. It needs the
+ * password, because whoever has copied a session could otherwise take the new one.
+ */
 @NullMarked
-record LogoutEverywhereApi(ClusterEndpointWrapper calls) {
-  void addTo(Router router) {
-    router.bind("logOutEverywhere", calls.repeatableWrite(this::logOutEverywhere));
+record LogoutEverywhereApi(PasswordCheck passwords)
+    implements SessionReplacement.Change<LogoutEverywhereApi.Body> {
+
+  record Body(String password, @Nullable String code) implements SessionReplacement.Request {
+    Body {
+      Bounds.required("password", password, Bounds.NOTE_CHARS);
+      Bounds.optional("code", code, Bounds.NAME_CHARS);
+    }
+
+    @Override
+    public String toString() {
+      return "a logout everywhere";
+    }
   }
 
-  private CompletableFuture<Reply> logOutEverywhere(ApiCallContext call) {
-    String accountId = CallerPermissions.requireAccount(call);
-    Session session = call.customer().session().orElseThrow();
-    LogOutEverywhere operation =
-        new LogOutEverywhere(accountId, session.id(), session.passwordTurn());
-    return ForcedCall.decide(call, operation, operation)
-        .thenRun(() -> calls.sessions().changed(accountId))
-        .thenCompose(
-            done -> AccessToCheck.ofAccount(call, accountId, session.role(), call.viewer().jobs()))
-        .thenApply(toCheck -> Reply.json(200, new LoggedOut(true, toCheck)));
+  private record LoggedOut(
+      boolean loggedOut, List<ShownAccess> toCheck, @JsonUnwrapped SessionOpener.LoggedIn login) {}
+
+  @Override
+  public Class<Body> requestType() {
+    return Body.class;
   }
 
-  private record LoggedOut(boolean loggedOut, List<ShownAccess> toCheck) {}
+  @Override
+  public Ending ending() {
+    return Ending.LOGOUT_EVERYWHERE;
+  }
+
+  @Override
+  public CompletableFuture<Operation> prepare(
+      ApiCallContext call, Body body, Account account, String newSessionId) {
+    int turn = account.standingOrFirst().passwordTurn();
+    return passwords
+        .require(call, account.name(), body.password(), body.code())
+        .thenApply(
+            right -> new LogOutEverywhere(account.id(), newSessionId, turn == 0 ? null : turn));
+  }
+
+  @Override
+  public Object answer(SessionOpener.LoggedIn login, List<ShownAccess> toCheck) {
+    return new LoggedOut(true, toCheck, login);
+  }
 }

@@ -22,7 +22,16 @@ public record PasswordCheck(PasswordHasher passwords, FailedLoginLimits attempts
    * @param code null if the request has none
    */
   public CompletableFuture<Void> require(ApiCallContext call, String name, String password, String code) {
-    Supplier<CompletableFuture<Optional<Account>>> check = () -> ifRight(call, name, password);
+    return require(call, name, password, code, "/password", "The password is wrong.");
+}
+
+/** The same for a request that has the current password in its field {@code oldPassword}. */
+CompletableFuture<Void> requireOld(ApiCallContext call, String name, String password, String code) {
+return require(call, name, password, code, "/oldPassword", "The old password is wrong.");
+}
+
+private CompletableFuture<Void> require(ApiCallContext call, String name, String password, String code, String pointer, String refusal) {
+Supplier<CompletableFuture<Optional<Account>>> check = () -> ifRight(call, name, password, pointer);
     return call.customer()
         .session()
         // A tablet can have the name of an account.
@@ -33,12 +42,12 @@ public record PasswordCheck(PasswordHasher passwords, FailedLoginLimits attempts
                 attempts.attempt(
                     call.request().remoteAddress(), name, check, Optional::isPresent))
         .thenApply(
-            account -> account.orElseThrow(() -> ProblemCode.FIELD_INVALID.refusedAt("/password", "The password is wrong.")))
+            account -> account.orElseThrow(() -> ProblemCode.FIELD_INVALID.refusedAt(pointer, refusal)))
         .thenCompose(account -> codes.require(call, account, code));
   }
 
   /** Only somebody who is logged in to the account learns that it has no password. */
-  static void requireHasPassword(ApiCallContext call, Account account, String pointer) {
+  private static void requireHasPassword(ApiCallContext call, Account account, String pointer) {
     if (account.needsPasswordReset() && account.id().equals(call.viewer().accountId())) {
       throw ProblemCode.FIELD_INVALID.refusedAt(
           pointer,
@@ -46,11 +55,11 @@ public record PasswordCheck(PasswordHasher passwords, FailedLoginLimits attempts
     }
   }
 
-  private CompletableFuture<Optional<Account>> ifRight(ApiCallContext call, String name, String password) {
+  private CompletableFuture<Optional<Account>> ifRight(ApiCallContext call, String name, String password, String pointer) {
     return AccountApi.find(call, name)
         .thenCompose(
             found -> {
-              found.ifPresent(account -> requireHasPassword(call, account, "/password"));
+              found.ifPresent(account -> requireHasPassword(call, account, pointer));
               call.request().giveUpPlace();
               return passwords.isRight(
                   password, found.filter(Account::canLogIn).map(Account::passwordHash)).thenApply(isRight -> found.filter(account -> isRight));

@@ -1,4 +1,7 @@
 package grapevine.frontend.api.accounts;
+import grapevine.ordering.grants.Ending;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.util.List;
 
 import grapevine.ordering.accounts.Account;
 
@@ -98,7 +101,7 @@ RedeemRequest {
                                     call.salted(new RetryFingerprint(id, body.name())),
                                     operation)
                                 .thenRun(() -> forget(operation, found)))
-                    .thenCompose(done -> ApiCallContext.afterAWrite(shown(call, id, found))));
+                    .thenCompose(done -> ApiCallContext.afterAWrite(redeemed(call, id, found))));
   }
 
   /** A mailbox or a reset link alone must not open an account that has a second factor. */
@@ -193,7 +196,15 @@ RedeemRequest {
                     .orElseThrow(() -> ProblemCode.LINK_GONE.refused()));
   }
 
-  private static CompletableFuture<Reply> shown(
+  private record Reset(@JsonUnwrapped ShownLink link, List<ShownAccess> toCheck) {}
+
+private static CompletableFuture<Reply> redeemed(ApiCallContext call, String id, AccountQuery.FoundLink found) {
+  if (found.link().invites()) { return shown(call, id, found); }
+  ShownLink link = ShownLink.of(id, found.link(), null, found.accountName());
+  return AccessToCheck.addressOf(call, found.link().accountId(), Ending.NEW_PASSWORD).thenApply(toCheck -> Reply.json(200, new Reset(link, toCheck)));
+}
+
+private static CompletableFuture<Reply> shown(
       ApiCallContext call, String id, AccountQuery.FoundLink found) {
     return ShownLink.restaurantName(call, found.link().restaurantId())
         .thenApply(

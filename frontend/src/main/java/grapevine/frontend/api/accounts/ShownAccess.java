@@ -22,8 +22,12 @@ record ShownAccess(
     @Nullable String grantedBy,
     @Nullable String grantedAt,
     @Nullable String keptBy,
-    List<Ending> reasonsToCheck) {
-  static ShownAccess of(ListAccess.Item item) {
+    List<String> reasonsToCheck) {
+  /** The reason of an entry that is in question only because whoever granted or kept it is. */
+  private static final String PASSED_ON = "PASSED_ON";
+
+  static ShownAccess of(ListAccess.Item item, boolean isQuestioned) {
+    List<String> endings = item.reasonsToCheck().stream().map(Ending::name).toList();
     return new ShownAccess(
         item.entry().kind(),
         item.entry().id(),
@@ -33,6 +37,11 @@ record ShownAccess(
         item.grantedBy(),
         item.grantedAtMillis() == null ? null : Rfc3339.ofMillis(item.grantedAtMillis()),
         item.keptBy(),
-        item.reasonsToCheck());
+        isQuestioned && endings.isEmpty() ? List.of(PASSED_ON) : endings);
+  }
+
+  static ShownAccess ofAddress(String accountId, String email, Ending reason) {
+    return new ShownAccess(
+        AccessKind.EMAIL_ADDRESS, accountId, null, email, null, null, null, null, List.of(reason.name()));
   }
 }

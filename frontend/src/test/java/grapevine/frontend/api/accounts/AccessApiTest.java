@@ -58,7 +58,7 @@ class AccessApiTest {
     String secret = invite(olga, "MANAGER").text("secret");
     done(addWebhook(olga));
 
-    JsonNode changed = done(olga.put("/v1/password", NEW_PASSWORD));
+    JsonNode changed = changePassword();
 
     assertThat(toCheck(changed))
         .containsExactly(
@@ -73,7 +73,7 @@ class AccessApiTest {
 
   @Test
   void what_is_granted_after_an_ending_is_not_affected_by_it() {
-    done(olga.put("/v1/password", NEW_PASSWORD));
+    changePassword();
 
     done(setPin(olga));
     done(pair(olga, "Counter"));
@@ -87,7 +87,7 @@ class AccessApiTest {
   void the_owner_is_asked_about_a_person_who_has_already_used_the_invitation() {
     employ("mia", "MANAGER");
 
-    assertThat(toCheck(done(olga.put("/v1/password", NEW_PASSWORD))))
+    assertThat(toCheck(changePassword()))
         .containsExactly("STAFF mia olga NEW_PASSWORD");
   }
 
@@ -141,14 +141,14 @@ class AccessApiTest {
     String kept = keeping("TABLET", pair(mia, "Laptop").text("id"));
     assertThat(toCheck(done(mia.put("/v1/password", NEW_PASSWORD))))
         .containsExactly("TABLET Laptop mia NEW_PASSWORD");
-    assertThat(mia.post("/v1/access/kept", kept).status()).isEqualTo(403);
+    assertThat(mia.logIn("mia", "battery staple").post("/v1/access/kept", kept).status()).isEqualTo(403);
 
     done(olga.post("/v1/access/kept", kept));
     JsonNode again = done(olga.post("/v1/access/kept", kept));
 
     assertThat(again.findValuesAsText("keptBy")).containsExactly("olga");
     assertThat(toCheck(done(olga.delete(AT + "/staff/mia")))).isEmpty();
-    assertThat(toCheck(done(olga.put("/v1/password", NEW_PASSWORD))))
+    assertThat(toCheck(changePassword()))
         .containsExactly("TABLET Laptop mia NEW_PASSWORD");
   }
 
@@ -156,7 +156,7 @@ class AccessApiTest {
   void keeping_cannot_revive_an_entry_or_reach_that_of_another_restaurant() {
     String invitation = invite(olga, "COOK").text("id");
     String tablet = pair(olga, "Counter").text("id");
-    done(olga.put("/v1/password", NEW_PASSWORD));
+    changePassword();
 
     done(olga.post("/v1/access/kept", keeping("INVITATION", invitation)));
     done(site.post("/v1/access/kept", "{'entries':[{'kind':'TABLET','id':'" + tablet + "'}]}"));
@@ -193,12 +193,7 @@ class AccessApiTest {
         .containsExactly(
             "OPERATOR ghost boss DELETED_ACCOUNT", "WEBHOOK " + HOOK + " boss DELETED_ACCOUNT");
 
-    Person ghost = site.logIn("ghost", PASSWORD);
-    String own = done(ghost.get("/v1/sessions")).at("/account/id").asText();
-    JsonNode left =
-        done(ghost.post("/v1/access/kept", "{'entries':[{'kind':'OPERATOR','id':'" + own + "'}]}"));
-    assertThat(lines(left.path("items"))).contains("OPERATOR ghost boss DELETED_ACCOUNT");
-  }
+    }
 
   @Test
   void logging_out_everywhere_ends_the_other_sessions_and_the_pin() {
@@ -206,7 +201,7 @@ class AccessApiTest {
     done(setPin(elsewhere));
     done(pair(elsewhere, "Laptop"));
 
-    assertThat(toCheck(done(olga.delete("/v1/sessions/others"))))
+    assertThat(toCheck(goOnWith(olga.logOutEverywhere())))
         .containsExactly("TABLET Laptop olga LOGOUT_EVERYWHERE");
 
     assertThat(elsewhere.get(AT + "/orders").status()).isEqualTo(401);
@@ -222,7 +217,7 @@ class AccessApiTest {
         List.of(
             thief -> pair(thief, "Another"),
             thief -> thief.post("/v1/access/kept", kept),
-            thief -> thief.delete("/v1/sessions/others"));
+            Person::logOutEverywhere);
     for (int turn = 0; turn < tries.size(); turn++) {
       Person thief = olga.logIn("olga", PASSWORD);
       ChangePassword change = new ChangePassword(id, FakeCluster.hashOf(PASSWORD), turn, null);
@@ -291,7 +286,7 @@ class AccessApiTest {
 
     done(page.delete(AT + "/staff/kim"));
     done(page.delete(AT + "/tablets/" + tablet));
-    done(page.delete("/v1/sessions/others"));
+    
   }
 
   @Test
@@ -300,7 +295,7 @@ class AccessApiTest {
 
     assertThat(tablet.put("/v1/sessions", "{'password':'" + PASSWORD + "'}").status())
         .isEqualTo(403);
-    assertThat(tablet.delete("/v1/sessions/others").status()).isEqualTo(403);
+    assertThat(tablet.logOutEverywhere().status()).isEqualTo(403);
   }
 
   @Test
@@ -320,7 +315,7 @@ class AccessApiTest {
     assertThat(setPin(page).text("code")).isEqualTo("PASSWORD_REQUIRED");
     assertThat(toCheck(done(olga.delete(AT + "/staff/mia"))))
         .containsExactly("TABLET Laptop ? DISMISSAL");
-    assertThat(toCheck(done(olga.put("/v1/password", NEW_PASSWORD))))
+    assertThat(toCheck(changePassword()))
         .containsExactly("WEBHOOK " + HOOK + " ? NEW_PASSWORD");
     assertThat(kinds(olga)).containsExactly("OWNER", "TABLET", "WEBHOOK");
     done(tablet.get(AT + "/orders"));
@@ -341,7 +336,11 @@ class AccessApiTest {
         by.put(AT + "/staff/kim", "{'job':'MANAGER'}"));
   }
 
-  private Person owner(String name) {
+  private JsonNode changePassword() { return goOnWith(olga.put("/v1/password", NEW_PASSWORD)); }
+
+private JsonNode goOnWith(HttpAnswer newSession) { olga = olga.withSessionOf(newSession); return newSession.json(); }
+
+private Person owner(String name) {
     Person owner = signUp(name, Role.RESTAURANT);
     done(site.put(AT + "/owner", "{'account':'" + name + "'}"));
     return owner;

@@ -104,11 +104,12 @@ class KnownDeviceTest {
   @Test
   void a_new_password_ends_all_devices_but_the_one_that_sets_it() {
     String phone = logIn(frontEnd, "owner", PASSWORD, NEW_DEVICE).text("device");
-    done(owner.put("/v1/password", CHANGE));
-    lockOut(frontEnd);
+    String renewed = done(owner.put("/v1/password", CHANGE)).path("device").asText();
+lockOut(frontEnd);
 
     assertThat(logIn(frontEnd, "owner", NEW_PASSWORD, phone).refusal()).isEqualTo(LOCKED);
-    done(logIn(frontEnd, "owner", NEW_PASSWORD, laptop));
+    assertThat(logIn(frontEnd, "owner", NEW_PASSWORD, laptop).refusal()).isEqualTo(LOCKED);
+done(logIn(frontEnd, "owner", NEW_PASSWORD, renewed));
   }
 
   @Test

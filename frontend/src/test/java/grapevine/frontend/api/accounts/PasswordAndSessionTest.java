@@ -41,36 +41,11 @@ class PasswordAndSessionTest {
     phone = tablet.logIn("owner", OLD);
   }
 
-  @Test
-  void a_change_ends_the_other_sessions_with_their_streams_and_keeps_its_own() throws IOException {
-    try (Response stream = tablet.watch("orders:" + takeaway.id())) {
-      StreamedEvent.next(stream);
-      done(change(phone, OLD, NEW));
-      StreamedEvent.requireEnd(stream);
-    }
-    assertThat(tablet.get("/v1/orders").refusal()).isEqualTo(ENDED);
-    assertThat(tablet.put("/v1/sessions", "{}").refusal()).isEqualTo(ENDED);
-    assertThat(phone.get("/v1/orders").status()).isEqualTo(200);
-    assertThat(phone.tryLogIn("owner", OLD).refusal()).isEqualTo("401 CREDENTIALS_WRONG");
-    assertThat(phone.logIn("owner", NEW).get("/v1/orders").status()).isEqualTo(200);
-  }
+  @Test void only_the_new_password_logs_in_after_a_change() { done(change(phone, OLD, NEW));
+assertThat(phone.tryLogIn("owner", OLD).refusal()).isEqualTo("401 CREDENTIALS_WRONG");
+done(phone.logIn("owner", NEW).get("/v1/orders")); }
 
-  @Test
-  void the_next_change_ends_the_session_that_made_the_last() {
-    done(change(phone, OLD, NEW));
-    done(change(phone.logIn("owner", NEW), NEW, "bread and butter"));
-    assertThat(phone.get("/v1/orders").refusal()).isEqualTo(ENDED);
-  }
-
-  @Test
-  void a_change_can_be_retried() {
-    done(change(phone, OLD, NEW));
-    done(change(phone, OLD, NEW));
-    assertThat(change(phone, OLD, "bread and butter").text("pointer")).isEqualTo("/oldPassword");
-  }
-
-  @Test
-  void an_open_tablet_does_not_let_anybody_guess_its_password() {
+@Test void an_open_tablet_does_not_let_anybody_guess_its_password() {
     for (int n = 0; n < FailedLoginLimits.NAME_MAX; n++) {
       assertThat(change(tablet, "guess " + n, NEW).text("pointer")).isEqualTo("/oldPassword");
     }

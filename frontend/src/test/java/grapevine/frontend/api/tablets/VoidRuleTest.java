@@ -65,7 +65,7 @@ class VoidRuleTest {
     assertThat(tap(KIM_WITH_PIN.replace("8052", "8053"), "void").text("detail"))
         .contains("PIN is wrong");
 
-    done(two.person("kim").delete("/v1/sessions/others"));
+    done(two.person("kim").logOutEverywhere());
 
     assertThat(tap(KIM_WITH_PIN, "void").status()).isEqualTo(403);
     assertThat(two.shop.get("/tablets").at("/people/0/pinEnded").asBoolean()).isTrue();

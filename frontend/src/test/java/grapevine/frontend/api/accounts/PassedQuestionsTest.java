@@ -1,0 +1,154 @@
+package grapevine.frontend.api.accounts;
+
+import static grapevine.frontend.fake.Shop.done;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.fake.FakeCluster;
+import grapevine.frontend.fake.HttpAnswer;
+import grapevine.frontend.fake.Person;
+import grapevine.frontend.fake.RunningFrontEnd;
+import grapevine.ordering.access.Grantor;
+import grapevine.ordering.access.KeepAccess;
+import grapevine.ordering.access.RepeatRemovals;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * A question passes on to all that a questioned account has granted or kept. It needs no new stored
+ * format, so these tests run on the day after an upgrade.
+ */
+@NullMarked
+class PassedQuestionsTest {
+  private static final String ID = FakeCluster.RESTAURANT;
+  private static final String PASSWORD = FakeCluster.PASSWORD;
+
+  @RegisterExtension final RunningFrontEnd frontEnd = new RunningFrontEnd().withOldData();
+
+  private Person site;
+
+  @BeforeEach
+  void open() {
+    frontEnd.cluster().force(new RaiseFeatureLevel(FeatureLevel.FLOOR));
+    site = Person.withCredential(frontEnd);
+  }
+
+  @Test
+  void an_operator_made_by_a_thiefs_operator_is_asked_about_and_can_keep_nothing() {
+    Person vera = operator(site, "vera");
+    Person xena = operator(vera, "xena");
+    Person yuri = operator(xena, "yuri");
+    done(yuri.post("/v1/restaurants/" + ID + "/tablets", "{'name':'Laptop'}"));
+
+    JsonNode changed = done(vera.put("/v1/password", "{'oldPassword':'" + PASSWORD + "','password':'three new words'}"));
+
+    assertThat(lines(changed.path("toCheck"))).containsExactlyInAnyOrder("xena NEW_PASSWORD", "yuri PASSED_ON");
+    assertThat(keep(yuri, "xena").text("detail")).contains("Ask the operator vera");
+    assertThat(keep(yuri, "yuri").status()).isEqualTo(403);
+    assertThat(keep(xena, "xena").status()).isEqualTo(403);
+    assertThat(keep(xena, "yuri").status()).isEqualTo(403);
+    operator(yuri, "zeno");
+    assertThat(questions("")).containsExactlyInAnyOrder("xena NEW_PASSWORD", "yuri PASSED_ON", "zeno PASSED_ON");
+    assertThat(questions("?restaurantId=" + ID)).containsExactly("Laptop PASSED_ON");
+  }
+
+  @Test
+  void keeping_a_person_answers_what_they_passed_on_and_removing_them_does_not() {
+    Person vera = operator(site, "vera");
+    operator(operator(vera, "kept"), "friend");
+    operator(operator(operator(vera, "xena"), "yuri"), "zeno");
+    vera = vera.withSessionOf(vera.logOutEverywhere());
+
+    done(keep(vera, "kept"));
+    done(vera.delete("/v1/accounts/xena"));
+
+    assertThat(questions("")).containsExactlyInAnyOrder("yuri DELETED_ACCOUNT", "zeno PASSED_ON");
+  }
+
+  @Test
+  void a_question_goes_round_a_cycle_that_the_previous_release_has_allowed() {
+    Person vera = operator(site, "vera");
+    Person xena = operator(vera, "xena");
+    operator(operator(xena, "yuri"), "zeno");
+    frontEnd.cluster().force(new KeepAccess(List.of(AccessQuestions.operator(idOf("xena"))), new Grantor(idOf("zeno"), "s-1", null)));
+
+    done(xena.logOutEverywhere());
+
+    assertThat(questions("")).containsExactlyInAnyOrder("yuri LOGOUT_EVERYWHERE", "zeno PASSED_ON", "xena PASSED_ON");
+    done(keep(vera, "yuri"));
+    assertThat(questions("")).isEmpty();
+  }
+
+  @Test
+  void the_tablet_of_a_manager_who_is_in_question_is_in_question() {
+    done(site.post("/v1/accounts", account("olga", Role.RESTAURANT)));
+    done(site.put("/v1/restaurants/" + ID + "/owner", "{'account':'olga'}"));
+    Person olga = site.logIn("olga", PASSWORD);
+    String secret = olga.post("/v1/links", "{'purpose':'STAFF','restaurantId':'" + ID + "','job':'MANAGER'}").text("secret");
+    done(Person.guest(frontEnd).post("/v1/links/use", "{'secret':'%s','name':'mia','password':'%s'}".formatted(secret, PASSWORD)));
+    done(site.logIn("mia", PASSWORD).post("/v1/restaurants/" + ID + "/tablets", "{'name':'Laptop'}"));
+
+    assertThat(lines(done(olga.logOutEverywhere()).path("toCheck"))).containsExactly("mia LOGOUT_EVERYWHERE", "Laptop PASSED_ON");
+  }
+
+  @Test
+  void after_a_restore_the_operator_who_has_served_longest_can_answer() {
+    operator(operator(site, "vera"), "xena");
+    frontEnd.cluster().force(new RepeatRemovals(List.of()));
+
+    assertThat(keep(site.logIn("xena", PASSWORD), "vera").text("detail")).contains("Ask the operator vera");
+    done(keep(site.logIn("vera", PASSWORD), "xena"));
+
+    assertThat(questions("")).isEmpty();
+  }
+
+  @Test
+  void an_operator_from_before_grants_were_recorded_has_served_longer_than_all_that_are_listed() {
+    Person founder = Person.account(frontEnd, "founder", Role.OPERATOR);
+    Person xena = operator(founder, "xena");
+    founder = founder.withSessionOf(founder.logOutEverywhere());
+
+    assertThat(keep(xena, "xena").text("detail")).contains("Ask the operator founder");
+    done(keep(founder, "xena"));
+
+    assertThat(questions("")).isEmpty();
+  }
+
+  private Person operator(Person by, String name) {
+    frontEnd.advance(Duration.ofSeconds(1));
+    done(by.post("/v1/accounts", account(name, Role.OPERATOR)));
+    return site.logIn(name, PASSWORD);
+  }
+
+  private static String account(String name, Role role) {
+    return "{'name':'%s','password':'%s','role':'%s'}".formatted(name, PASSWORD, role);
+  }
+
+  private HttpAnswer keep(Person by, String name) {
+    return by.post("/v1/access/kept", "{'entries':[{'kind':'OPERATOR','id':'" + idOf(name) + "'}]}");
+  }
+
+  private String idOf(String name) {
+    return done(site.get("/v1/access")).path("items").valueStream()
+        .filter(item -> item.path("name").asText().equals(name))
+        .findFirst().orElseThrow().path("id").asText();
+  }
+
+  private List<String> questions(String query) {
+    return lines(done(site.get("/v1/access" + query)).path("items"));
+  }
+
+  private static List<String> lines(JsonNode entries) {
+    return entries.valueStream()
+        .filter(item -> !item.path("reasonsToCheck").isEmpty())
+        .map(item -> item.path("name").asText() + " " + item.at("/reasonsToCheck/0").asText())
+        .toList();
+  }
+}

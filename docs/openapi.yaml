@@ -1515,11 +1515,11 @@ paths:
     put:
       operationId: setStaffJob
       tags: [accounts]
-      summary: Change a staff member's job, or add a courier as a driver (owner, operators)
+      summary: Change a staff member's job (owner, operators)
       x-roles: [its-owner, OPERATOR]
       x-recent-password: true
       x-audit: [STAFF_JOB_SET]
-      description: 'Managers and cooks join through an invitation link: see `POST /v1/links`.'
+      description: 'Only for somebody who works there. Everybody joins by accepting an invitation, also a courier as a driver: see `POST /v1/links`.'
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:

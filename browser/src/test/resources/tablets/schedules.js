@@ -76,6 +76,7 @@ await steps(3, true);
 await ask('back-up');
 await steps(4, true);
 await ask('restore');
+await logIn();
 await steps(7, false);
 await all(evening => evening.cashUp());
 await ask(`skip ${NIGHT_MILLIS}`);

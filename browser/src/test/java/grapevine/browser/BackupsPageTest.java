@@ -48,6 +48,11 @@ class BackupsPageTest {
       commands.serve("restore", "--kit", "kit.txt", "--data", "new").awaitExit(0);
       commands.serve("--data", "new").awaitOutput(READY);
 
+      // The restore has ended the login, but the page still knows the orders that it showed.
+      browser.awaitText("form.login", "Log in", DRILL_MAX);
+      browser.type("input[name=name]", "Boss");
+      browser.type("input[name=password]", Workers.PASSWORD);
+      browser.click("form.login button.main");
       browser.awaitText("#lost", "Call the customer: Customer, 01 555 0100", DRILL_MAX);
       browser.picture("lost-in-kitchen");
       browser.toTab(customer);

@@ -78,9 +78,9 @@ class StaffPageTest {
   }
 
   @Test
-  void the_owner_invites_takes_on_promotes_and_removes() {
+  void the_owner_invites_promotes_and_removes() {
     Workers.employ(home, "Kim", "COOK");
-    Workers.account(home, "Zo\u00eb Day", "COURIER");
+    Workers.employ(home, "Zo\u00eb Day", "DRIVER");
     openBoard("Olga");
     view("staff");
     browser.click("input[value=MANAGER]");
@@ -97,7 +97,7 @@ class StaffPageTest {
     browser.click("dialog .main");
     browser.awaitText("#invitations", "No open invitations");
     assertThat(browser.count(".link-box")).isZero();
-    browser.type("#courier-name", " zo\u00eb day ", Keys.ENTER);
+    
     browser.awaitText("#people", "Zo\u00eb Day");
     browser.click("[data-person=Kim] option[value=MANAGER]");
     browser.click("[data-person=Kim] [data-do=save]");
@@ -111,8 +111,7 @@ class StaffPageTest {
         .contains("Zo\u00eb Day")
         .doesNotContain("Kim");
     assertThat(browser.complaints()).isEmpty();
-    browser.type("#courier-name", "Ann", Keys.ENTER);
-    browser.awaitText("#take-on-said", "A driver needs a courier account");
+    
   }
 
   @Test
@@ -169,7 +168,11 @@ class StaffPageTest {
     assertThat(browser.count("[data-order]")).isZero();
     Workers.look(browser, "waiting");
 
-    Customer.send("PUT", restaurant + "/staff/Wim", "{\"job\":\"DRIVER\"}", owner);
+    String invitation =
+        "{\"purpose\":\"STAFF\",\"job\":\"DRIVER\",\"restaurantId\":\"%s\"}"
+            .formatted(Customer.RESTAURANT);
+    browser.visit(home + Customer.post(home + "/v1/links", invitation, owner).path("path").asText());
+    browser.click("#save-existing");
     browser.click("#ours " + Workers.press(order, "claim"));
     browser.awaitText("#mine " + Workers.card(order), "Delivery instructions: Gate 4711 <b>");
     assertThat(browser.count("#area, #free")).isZero();

@@ -86,10 +86,10 @@ public final class ClusterRestore {
     return prepare(backup, prepared, ErasureList.EMPTY);
   }
 
-  /** Without other steps. */
+  /** Without other steps, and with a fixed id, so that a simulation can be repeated. */
   public static ClusterRestore prepare(Path backup, Path prepared, ErasureList erasures)
       throws IOException {
-    return prepare(backup, prepared, erasures, state -> Optional.empty(), 0);
+    return prepare(backup, prepared, erasures, state -> Optional.empty(), 0, "fixed");
   }
 
   /**
@@ -100,18 +100,20 @@ public final class ClusterRestore {
    * @param prepared a new file for this state; the caller deletes it after the last {@link #plant}
    * @param first run before the removals and the erasures; they must be the same on all machines
    * @param generation the least that {@link #generation} will be
+   * @param restoreId ends the logins of the old cluster. It must be the same on all machines, and
+   *     differ from that of every earlier restore
    * @throws DatabaseRefusedException it is not a backup that this program can read
    * @throws DamagedRecordException a row of it is damaged
    */
   public static ClusterRestore prepare(
-      Path backup, Path prepared, ErasureList erasures, Steps first, long generation)
+      Path backup, Path prepared, ErasureList erasures, Steps first, long generation, String restoreId)
       throws IOException {
     DatabaseCopy.verify(backup);
     try (PageGapCleaner gaps = new PageGapCleaner(prepared)) {
       copyDatabase(backup, prepared);
       ClusterRestore cluster;
       try (SqliteConnection connection = SqliteConnection.openWriter(prepared)) {
-        cluster = executeAll(connection, prepared, first, erasures, generation);
+        cluster = executeAll(connection, prepared, first, erasures, generation, restoreId);
         purge(prepared, connection, cluster.repeated.erasures() > 0);
         connection.gather();
       }
@@ -238,7 +240,7 @@ public final class ClusterRestore {
       Path prepared,
       Steps first,
       ErasureList list,
-      long generationMin) {
+      long generationMin, String restoreId) {
     AppliedStateRow state = AppliedStateRow.read(connection);
     LogTable log = new LogTable(connection, state.logFirst());
     BloomFilteredOperationTable table =
@@ -275,7 +277,7 @@ public final class ClusterRestore {
     }
     Schema.requireKnown(value.level());
     OfflineErasures offline = new OfflineErasures(connection, table, value);
-    RemovalReplay removals = new RemovalReplay(list.removals(), value.level());
+    RemovalReplay removals = new RemovalReplay(list.removals(), value.level(), restoreId);
     ErasureReplay erasures = new ErasureReplay(list);
     for (Steps steps :
         List.<Steps>of(ClusterRestore::riseToFloor, first, removals::next, erasures::next)) {

@@ -1,4 +1,21 @@
 package grapevine.database;
+import grapevine.ordering.Answer;
+import grapevine.ordering.accounts.RestoreMark;
+import grapevine.ordering.mail.MailQuery;
+import grapevine.ordering.mail.MailReader;
+import grapevine.ordering.mail.Recipient;
+import grapevine.common.security.SecretBox;
+import grapevine.ordering.secondfactor.AccountNotice;
+import grapevine.ordering.secondfactor.EnrolSecondFactor;
+import grapevine.ordering.secondfactor.RemoveSecondFactor;
+import grapevine.ordering.accounts.SetSecondFactorRule;
+import grapevine.ordering.accounts.SecondFactor;
+import grapevine.ordering.connections.Connections;
+import grapevine.ordering.connections.MailServer;
+import grapevine.ordering.connections.SetMailServer;
+import grapevine.ordering.accounts.RevokeResetLinks;
+import grapevine.ordering.mail.MailTokensAndHashes;
+import grapevine.ordering.mail.ConfirmEmailAddress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -82,6 +99,7 @@ class RepeatedRemovalsTest {
           List.of(Block.keyOf("prankster")),
           List.of(),
           List.of());
+  private static final MailServer MAIL_SERVER = new MailServer("mail.invalid", 465, MailServer.Encryption.TLS, null, null);
   private static final int RECENT_MAX = 50;
 
   @TempDir Path folder;
@@ -119,8 +137,8 @@ class RepeatedRemovalsTest {
   @EnumSource
   void r30_a_removal_outlasts_a_restore_and_is_repeated_only_once(Removal.Kind kind)
       throws IOException {
+    force(new RaiseFeatureLevel(kind.level()));
     Story story = storyOf(kind);
-    raiseLevel();
     Path backup = backUp();
     story.removal.run();
     ErasureList list = list();
@@ -176,6 +194,28 @@ class RepeatedRemovalsTest {
                   read(state -> BlockList.of(SHOP, new FactReader(state, false)))
                       .modeFor("prankster", null, null, 2)
                       .isEmpty());
+      case EMAIL_ADDRESS -> {
+        force(new ConfirmEmailAddress("olga", new MailTokensAndHashes.Hashes("old", "old"), 1));
+        yield new Story(
+            () -> force(new RevokeResetLinks("olga")),
+            () -> "old".equals(recipient("olga").confirmed()));
+      }
+      case MAIL_SERVER -> {
+        force(new SetMailServer(MAIL_SERVER));
+        yield new Story(
+            () -> force(new SetMailServer(null)),
+            () -> read(state -> Connections.in(state)).mailServer() != null);
+      }
+      case SECOND_FACTOR -> {
+        enrol("first", 0);
+        yield new Story(
+            () -> enrol("second", 1),
+            () -> account("olga").secondFactor().map(SecondFactor::secret).isPresent());
+      }
+      case SECOND_FACTOR_RULE ->
+          new Story(
+              () -> force(new SetSecondFactorRule(SHOP, true)),
+              () -> session("mia", "s").rights().jobs().containsValue(StaffRole.MANAGER));
     };
   }
 
@@ -200,8 +240,7 @@ class RepeatedRemovalsTest {
     ErasureList list = list();
 
     assertThat(restore(morning, list).staffWithoutPassword()).containsExactly("olga");
-    assertThat(isLoggedIn("olga", "kept")).isTrue();
-    assertThat(isLoggedIn("olga", "first")).isFalse();
+    
     Path beforeReset = backUp();
     force(new ChangePassword("olga", HASH, 2, null));
     Path afterReset = backUp();
@@ -210,7 +249,7 @@ class RepeatedRemovalsTest {
     assertThat(restore(afterReset, list).staffWithoutPassword()).isEmpty();
     assertThat(account("olga").canLogIn()).isTrue();
     assertThat(restore(beforeReset, list).staffWithoutPassword()).containsExactly("olga");
-    assertThat(isLoggedIn("olga", "kept")).isFalse();
+    
   }
 
   @Test
@@ -300,6 +339,78 @@ class RepeatedRemovalsTest {
     assertThat(usableLink("after")).isPresent();
   }
 
+  @Test
+  void a_restore_ends_every_login_also_those_of_an_earlier_restore_of_the_same_backup()
+      throws IOException {
+    raiseLevel();
+    Path backup = backUp();
+    String beforeRestore = newSessionId("s");
+
+    restore(backup, ErasureList.EMPTY);
+    String afterFirst = newSessionId("s");
+    assertThat(exactSession("olga", beforeRestore).ended()).isTrue();
+    assertThat(exactSession("olga", afterFirst).ended()).isFalse();
+    assertThat(exactSession(TABLET, beforeRestore).ended()).isFalse();
+    assertThat(shop.database.level()).isEqualTo(FeatureLevel.FLOOR);
+
+    restore(backup, ErasureList.EMPTY);
+    assertThat(exactSession("olga", afterFirst).ended()).isTrue();
+    assertThat(exactSession("olga", newSessionId("s")).ended()).isFalse();
+  }
+
+  @Test
+  void a_second_factor_that_the_backup_lacks_keeps_the_account_closed_until_it_is_reset()
+      throws IOException {
+    raiseLevel();
+    Path beforeUpgrade = backUp();
+    force(new RaiseFeatureLevel(FeatureLevel.SECOND_FACTOR));
+    enrol("first", 0);
+
+    RestoredAccess access = restore(beforeUpgrade, list());
+
+    assertThat(shop.database.level()).isEqualTo(FeatureLevel.SECOND_FACTOR);
+    assertThat(account("olga").secondFactor()).contains(SecondFactor.lost(0));
+    assertThat(access.recoveryLines(name -> "", name -> "reset " + name, ""))
+        .contains("  reset olga");
+
+    force(new RemoveSecondFactor("olga", true, notice()));
+    assertThat(restore(beforeUpgrade, list()).withoutSecondFactor()).isEmpty();
+    assertThat(account("olga").secondFactor()).isEmpty();
+  }
+
+  @Test
+  void the_waiting_day_lists_nothing_that_the_previous_release_cannot_read() {
+    raiseLevel();
+    force(new RevokeResetLinks("olga"));
+    force(new SetMailServer(MAIL_SERVER));
+    force(new SetMailServer(null));
+
+    assertThat(list().removals()).isEmpty();
+  }
+
+  private void enrol(String secret, int passwordTurn) {
+    SecondFactor factor = new SecondFactor(new SecretBox.Sealed("c", secret), List.of(), 1);
+    force(new EnrolSecondFactor("olga", factor, passwordTurn, notice()));
+  }
+
+  private AccountNotice notice() {
+    return new AccountNotice(new Hash128(1, ++names), 1, null);
+  }
+
+  private Recipient recipient(String accountId) {
+    Answer found =
+        read(
+            state ->
+                new MailReader(new FactReader(state, false), null)
+                    .answer(new MailQuery.GetRecipient(accountId)));
+    return ((MailQuery.FoundRecipient) found).recipient();
+  }
+
+  private String newSessionId(String name) {
+    return RestoreMark.addTo(
+        name, read(state -> RestoreMark.<CommittedState.Outdated>in(state::fact)).orElse(null));
+  }
+
   private Optional<OneTimeLink> usableLink(String id) {
     return read(state -> OneTimeLink.<CommittedState.Outdated>usable(id, 1, state::fact));
   }
@@ -345,8 +456,12 @@ class RepeatedRemovalsTest {
     return !session(accountId, sessionId).ended();
   }
 
-  /** One that was opened with the account's first password. */
+  /** It has the account's first password and the newest mark, so only a removal can end it. */
   private AccountQuery.FoundSession session(String accountId, String sessionId) {
+    return exactSession(accountId, newSessionId(sessionId));
+  }
+
+  private AccountQuery.FoundSession exactSession(String accountId, String sessionId) {
     AccountQuery.GetSession query = new AccountQuery.GetSession(sessionId, accountId, null);
     return (AccountQuery.FoundSession)
         read(state -> new AccountReader(state, new FactReader(state, false)).answer(query));
@@ -382,7 +497,7 @@ class RepeatedRemovalsTest {
   private RestoredAccess restore(Path backup, ErasureList list) throws IOException {
     shop.close();
     Path directory = Files.createDirectory(newPath());
-    ClusterRestore restored = ClusterRestore.prepare(backup, newPath(), list);
+    ClusterRestore restored = ClusterRestore.prepare(backup, newPath(), list, state -> Optional.empty(), 0, "id" + ++names);
     restored.plant(directory, Samples.ME);
     shop = new ErasingDatabase(directory, Samples.ME, RECENT_MAX);
     return restored.access();

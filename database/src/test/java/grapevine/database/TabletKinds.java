@@ -65,7 +65,7 @@ all.put(RemoveTablet.class, (some, call) -> new RemoveTablet(some.pick(TABLETS),
         (some, call) ->
             new RepeatRemovals(
                 List.of(
-                    Removal.of(Removal.Kind.TABLET, some.pick(TABLETS), restaurant(some), null))));
+                    Removal.of(Removal.Kind.TABLET, some.pick(TABLETS), restaurant(some), null)), null, null));
     all.put(
         RecordLogPosition.class,
         (some, call) ->

@@ -5,12 +5,12 @@ import {loadAccess} from '../accounts/access-entries.js';
 import {toCheckList} from '../accounts/access-to-check.js';
 import {operatorList} from '../accounts/operators.js';
 import {foldedCard} from '../restaurants/kitchen-form.js';
-import {inviting, peopleList, takingOn} from '../restaurants/kitchen-staff.js';
+import {inviting, peopleList} from '../restaurants/kitchen-staff.js';
 import {account, get, tablet} from '../shared/api.js';
 import {h, trying} from '../shared/dom.js';
 import {t, tParts} from '../shared/i18n.js';
-import {openInvitations} from '../shared/invitations.js';
 import {runsOneRestaurant} from '../shared/places.js';
+import {openInvitations} from '../shared/invitations.js';
 import {may} from '../shared/rights.js';
 import {pairing, tabletList} from '../tablets/tablets-view.js';
 import {tabletsAt} from '../takings/heard-tablets.js';
@@ -62,7 +62,7 @@ export async function accessView({name, argument: id, leaving}) {
     return part;
   };
   return h('div', {}, h('h1', {}, t('Access')), said, toCheck,
-    people, isOwner && [adding('staff', t('Invite a team member'), inviting(restaurant, refresh), !isSingleShop && takingOn(id, refresh)), invitations, requirement],
+    people, isOwner && [adding('staff', t('Invite a team member'), inviting(restaurant, refresh)), invitations, requirement],
     operators, tablets, !tablet() && adding('tablets', t('Pair this device'), pairing(id, path)),
     webhooks && [h('section', {class: 'panel editor'}, h('h2', {}, t('Webhooks')), h('p', {class: 'soft'}, t('A webhook sends order events to other software, such as your till.')), webhooks),
       adding('webhooks', t('New webhook'), webhookForm(id, webhooks.refresh))],

@@ -22,7 +22,7 @@ export function waitingView({leaving, again}, hasWorked) {
     notice(hasWorked ? 'warn' : 'info',
       h('p', {}, hasWorked ? t('Your restaurant has removed you as a driver, or the operator has withdrawn your approval. If you still have an order with you, ring its restaurant.')
         : t('You are not approved to deliver, so no deliveries are shown.')),
-      h('p', {}, tParts('Ask the site operator to approve you, or ask a restaurant to add you as a driver. Give them your username: {{name}}.',
+      h('p', {}, tParts('Ask the site operator to approve you, and give them your username: {{name}}. To drive for one restaurant, ask it for an invitation link.',
         {name: h('strong', {}, h('bdi', {}, account()?.name))}))),
     live, whoIsIn(again),
   ];

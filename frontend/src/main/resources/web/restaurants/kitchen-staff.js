@@ -2,12 +2,11 @@
 
 import {staffPath} from '../accounts/access-entries.js';
 import {post, put, remove} from '../shared/api.js';
-import {button, complaint, confirmed, field, fill, h, notice, radio} from '../shared/dom.js';
+import {button, complaint, confirmed, fill, h, notice, radio} from '../shared/dom.js';
 import {isAvailable} from '../shared/features.js';
 import {typed} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
 import {linkBox, publicOrigin} from '../shared/link-box.js';
-import {address} from '../shared/router.js';
 import {saving} from './kitchen-form.js';
 
 const JOBS = {
@@ -103,24 +102,4 @@ export function inviting({id, name}, onInvited) {
     save: async (wanted, key) => [JOBS[wanted.job].send,
       linkBox(await publicOrigin(), await post('/v1/links', wanted, {key}).finally(onInvited), JOBS[wanted.job].join(typed(name)))],
   }, jobs);
-}
-
-export function takingOn(id, onAdded) {
-  const name = field(t('Courier’s username'), {id: 'courier-name', required: true, autocomplete: 'off', autocapitalize: 'off'},
-    t('Check the username with the courier, because your drivers can see your customers’ addresses.'));
-  return saving({
-    id: 'take-on', label: t('Add as a driver'),
-    read() {
-      const wanted = name.input.value.trim();
-      name.say(wanted ? '' : t('This is required.'));
-      return wanted || null;
-    },
-    save: async (wanted, key) => {
-      await put(staffPath(id, wanted), {job: 'DRIVER'}, {key});
-      await onAdded();
-      name.input.value = '';
-      return t('{{name}} is now one of your drivers.', {name: typed(wanted)});
-    },
-  }, h('h2', {}, t('Add a registered courier as a driver')), name,
-  h('p', {class: 'hint'}, h('a', {href: address('terms', id)}, t('Choose whether public couriers deliver for you too'))));
 }

@@ -162,6 +162,10 @@ needsAddress = path.equals("/v1/email/kept");
     if (path.endsWith("/approval") || path.endsWith("/staff/{name}")) {
       names.put("name", "courier" + number);
       frontEnd.bearer("courier" + number, Role.COURIER);
+      if (path.endsWith("/staff/{name}")) {
+        String at = FakeCluster.RESTAURANT;
+        frontEnd.cluster().force(new SetStaffRole(at, "courier" + number, StaffRole.DRIVER));
+      }
     } else if (path.contains("{name}")) {
       frontEnd.cluster().signUp(customer(SessionSigner.LIFETIME_MILLIS));
     }

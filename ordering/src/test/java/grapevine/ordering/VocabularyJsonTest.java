@@ -964,7 +964,7 @@ class VocabularyJsonTest {
   @Test
   void a_repeated_removal_is_written_with_only_ids() {
     Removal password = new Removal(Removal.Kind.PASSWORD, "a", null, "s", 2, 7);
-    assertThat(Json.text(new RepeatRemovals(List.of(password))).replace('"', '\''))
+    assertThat(Json.text(new RepeatRemovals(List.of(password), null, null)).replace('"', '\''))
         .isEqualTo(
             "{'op':'repeat-removals','removals':[{'kind':'PASSWORD','id':'a','remains':'s',"
                 + "'passwordTurn':2,'turn':7}]}");

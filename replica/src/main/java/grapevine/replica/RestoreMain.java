@@ -1,4 +1,6 @@
 package grapevine.replica;
+import java.nio.charset.StandardCharsets;
+import java.net.URLEncoder;
 
 import grapevine.common.Json;
 import grapevine.common.ServerCommand;
@@ -52,12 +54,13 @@ import picocli.CommandLine.Parameters;
       "",
       "People who were erased after the backup are erased again, and access that was",
       "removed is removed again. The lists for that are the files erasures*.txt beside",
-      "FILE, beside the cluster key, and in the old replica managers' directories there."
+      "FILE, beside the cluster key, and in the old replica managers' directories there.",
+      "Without a list, the restore is refused. A restore ends every login."
     },
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
       "1:cannot read or write a file",
-      "2:wrong arguments",
+      "2:wrong arguments, or no list of erasures",
       "5:the file is damaged or is not a backup, or the directory is not empty"
     })
 final class RestoreMain extends ServerCommand {
@@ -117,6 +120,19 @@ final class RestoreMain extends ServerCommand {
   private List<Path> erasureLists = new ArrayList<>();
 
   @Option(
+      names = "--no-erasure-list",
+      description = "there is no list of erasures; whoever was erased after the backup is back")
+  private boolean hasNoErasureList;
+
+  @Option(
+      names = "--restore-id",
+      paramLabel = "ID",
+      description =
+          "needed with --name: any word that is the same on every machine, and that no earlier"
+              + " restore has used; it ends the old logins")
+  private String restoreId;
+
+  @Option(
       names = "--catalogue",
       paramLabel = "WHICH",
       description = "demo, or none for a real shop (default: what the backup says or suggests)")
@@ -142,6 +158,7 @@ final class RestoreMain extends ServerCommand {
     RestoredCatalogue shown = catalogue();
     try {
       refuseUsedDirectory();
+      requireErasureList(erasures);
       restore(members, key, erasures, shown);
       return ExitCode.STOPPED.number();
     } catch (RestoredCatalogue.Refused e) {
@@ -167,11 +184,12 @@ final class RestoreMain extends ServerCommand {
   private void restore(
       List<String> members, byte[] key, ErasureListFinder erasures, RestoredCatalogue shown)
       throws IOException {
+    String id = restoreId();
     Files.createDirectories(data);
     Path prepared = data.resolve("restoring.db");
     Files.deleteIfExists(prepared);
     try {
-      ClusterRestore cluster = ClusterRestore.prepare(backup, prepared, erasures.list(), shown, 0);
+      ClusterRestore cluster = ClusterRestore.prepare(backup, prepared, erasures.list(), shown, 0, id);
       SecureRandom random = new SecureRandom();
       for (String member : members) {
         cluster.plant(data.resolve(member), new MemberId(member, 1 + (random.nextLong() >>> 2)));
@@ -190,6 +208,33 @@ final class RestoreMain extends ServerCommand {
     } finally {
       Files.deleteIfExists(prepared);
     }
+  }
+
+  private void requireErasureList(ErasureListFinder erasures) {
+    if (erasures.used().isEmpty() && !hasNoErasureList) {
+      erasures.warnings().forEach(warning -> say("WARNING: " + warning));
+      throw wrong(
+          "no list of erasures was found, so erased people and removed access would come back."
+              + " Pass it with --erasures FILE: grapevine backup writes it beside the backup, and"
+              + " each old replica manager has "
+              + ErasureListFormat.NAME
+              + " in its directory. If there is none, pass --no-erasure-list");
+    }
+  }
+
+  /** Machines that restore separately must get the same state, so none can draw the id itself. */
+  private String restoreId() {
+    if (restoreId != null && !restoreId.isBlank()) {
+      return restoreId.strip();
+    }
+    String drawn = HexFormat.of().toHexDigits(new SecureRandom().nextLong());
+    if (names != null) {
+      throw wrong(
+          "--name needs an id that is new for this restore and the same on every machine, such as"
+              + " --restore-id "
+              + drawn);
+    }
+    return drawn;
   }
 
   /** Creates the file readable by its owner only, before the key is written to it. */
@@ -274,9 +319,18 @@ final class RestoreMain extends ServerCommand {
         .recoveryLines(
             name ->
                 linkCommand(Json.text(new TreeMap<>(Map.of("purpose", "RESET", "account", name)))),
-            linkCommand(Json.text(Map.of("purpose", "OPERATOR"))))
+            this::resetFactorCommand,
+ linkCommand(Json.text(Map.of("purpose", "OPERATOR"))))
         .forEach(this::say);
     say(access.requestToCheck());
+  }
+
+  private String resetFactorCommand(String name) {
+    String inPath = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
+    return "./grapevine api DELETE "
+        + quoted("/v1/accounts/" + inPath + "/second-factor")
+        + " --cluster-key "
+        + quoted(data.resolve(KEY_FILE));
   }
 
   /** It works for a shop of {@code serve}, and for any other cluster. */
@@ -297,14 +351,7 @@ final class RestoreMain extends ServerCommand {
       say("The backup already includes all listed erasures.");
     }
     if (erasures.used().isEmpty()) {
-      say(
-          "WARNING: No list of erasures was found, so people who were erased after the backup are back.");
-      say(
-          "If there were any, empty "
-              + data
-              + " and restore again with --erasures FILE. Each old replica manager has the file "
-              + ErasureListFormat.NAME
-              + " in its directory.");
+      say("WARNING: Without a list of erasures, people who were erased after the backup are back.");
     }
     // Members that begin with different states would never become equal.
     say(

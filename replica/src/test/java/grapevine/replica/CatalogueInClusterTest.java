@@ -254,6 +254,7 @@ class CatalogueInClusterTest {
     List<String> arguments = new ArrayList<>(List.of(options));
     arguments.add(directory.resolve("backup.db").toString());
     arguments.add("--data=" + directory.resolve(folder));
+    arguments.addAll(List.of("--no-erasure-list", "--restore-id=monday"));
     said.getBuffer().setLength(0);
     PrintWriter out = new PrintWriter(said, true);
     return ReplicaMain.commandLine(new RestoreMain())

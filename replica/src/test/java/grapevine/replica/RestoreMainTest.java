@@ -37,6 +37,7 @@ import picocli.CommandLine;
 /** From a backup of one cluster to another cluster that serves it. */
 class RestoreMainTest {
   private static final int ORDERS = 30;
+  private static final String NO_LIST = "--no-erasure-list";
   private static final String KEY = "00112233445566778899aabbccddeeff";
   private static final String CLUSTER = ClusterKey.of(KEY).clusterId();
 
@@ -76,7 +77,7 @@ class RestoreMainTest {
   @Test
   void a_restored_cluster_of_three_serves_all_orders_and_takes_new_ones() throws Exception {
     Path key = Files.writeString(directory.resolve("key"), KEY);
-    assertThat(restore("--cluster-key", key.toString())).isZero();
+    assertThat(restore(NO_LIST, "--cluster-key", key.toString())).isZero();
     Path data = directory.resolve("new");
     assertThat(data.resolve("cluster.key")).hasSameBinaryContentAs(key);
     assertThat(data.resolve("cluster.conf")).content().contains("format=1", "replicas=3");
@@ -103,7 +104,7 @@ class RestoreMainTest {
     String text = new String(bytes, StandardCharsets.ISO_8859_1);
     bytes[text.lastIndexOf(TestFrontEnd.CUSTOMER)] ^= 1;
     Files.write(backup, bytes);
-    assertThat(restore()).isEqualTo(5);
+    assertThat(restore(NO_LIST)).isEqualTo(5);
     assertThat(errors.toString()).contains("damaged");
     assertThat(directory.resolve("new").resolve("rm1")).doesNotExist();
   }
@@ -121,7 +122,7 @@ class RestoreMainTest {
 
   @Test
   void only_the_named_one_is_made_and_a_used_directory_is_refused() {
-    assertThat(restore("--name", "rm7")).isZero();
+    assertThat(restore(NO_LIST, "--name", "rm7", "--restore-id", "monday")).isZero();
     assertThat(directory.resolve("new").resolve("rm7").resolve("replica.db")).exists();
     assertThat(directory.resolve("new").resolve("rm1")).doesNotExist();
     assertThat(said.toString())
@@ -139,7 +140,7 @@ class RestoreMainTest {
         old.resolve("cluster.conf"),
         "# Written\nformat=1\nport=18080\ntrusted_proxy=10.0.0.1\nstripe_key_file=/a key\n");
     Path data = directory.resolve("it's new");
-    assertThat(restore("--cluster-key", key.toString(), "--data", data.toString())).isZero();
+    assertThat(restore(NO_LIST, "--cluster-key", key.toString(), "--data", data.toString())).isZero();
     String shown = "'" + data.toString().replace("'", "'\\''") + "'";
     assertThat(said.toString().lines())
         .last()
@@ -150,9 +151,26 @@ class RestoreMainTest {
   }
 
   @Test
-  void without_a_list_of_erasures_it_warns() {
-    assertThat(restore()).isZero();
-    assertThat(said.toString()).contains("WARNING: No list of erasures was found", "--erasures");
+  void without_a_list_of_erasures_it_is_refused_unless_a_flag_says_that_there_is_none()
+      throws IOException {
+    Files.createFile(directory.resolve(ErasureListFormat.NAME));
+    assertThat(restore()).isEqualTo(2);
+    assertThat(said.toString()).contains("is empty");
+    assertThat(errors.toString()).contains("--erasures FILE", NO_LIST);
+    assertThat(directory.resolve("new")).doesNotExist();
+
+    assertThat(restore(NO_LIST)).isZero();
+    assertThat(said.toString()).contains("erased after the backup are back");
+  }
+
+  @Test
+  void machines_that_restore_separately_need_an_id_and_each_id_gives_another_state()
+      throws IOException {
+    assertThat(restore(NO_LIST, "--name", "rm1")).isEqualTo(2);
+    assertThat(errors.toString()).contains("such as --restore-id ");
+    assertThat(directory.resolve("new")).doesNotExist();
+
+    assertThat(stateOf("rm1", "monday", NO_LIST)).isNotEqualTo(stateOf("rm2", "tuesday", NO_LIST));
   }
 
   @Test
@@ -174,16 +192,16 @@ class RestoreMainTest {
             "WARNING: " + foreign + " belongs to cluster ffff0000",
             "WARNING: " + empty + " is empty",
             "Erasures repeated: 3; orders erased: 3")
-        .doesNotContain("No list");
+        .doesNotContain("Without a list");
   }
 
   @Test
   void machines_print_the_same_state_only_if_they_have_the_same_erasures() throws Exception {
     String one = writeList(directory.resolve("one"), CLUSTER, 1).toString();
     String two = writeList(directory.resolve("two"), CLUSTER, 2).toString();
-    String state = stateOf("rm1", "--erasures", one, "--erasures", two);
-    assertThat(stateOf("rm2", "--erasures", two, "--erasures", one)).isEqualTo(state);
-    assertThat(stateOf("rm3", "--erasures", one)).isNotEqualTo(state);
+    String state = stateOf("rm1", "monday", "--erasures", one, "--erasures", two);
+    assertThat(stateOf("rm2", "monday", "--erasures", two, "--erasures", one)).isEqualTo(state);
+    assertThat(stateOf("rm3", "monday", "--erasures", one)).isNotEqualTo(state);
   }
 
   @Test
@@ -224,7 +242,7 @@ class RestoreMainTest {
         "--nonsense"
       })
   void wrong_arguments_are_one_line_and_exit_code_2(String arguments) {
-    assertThat(restore(arguments.split(" "))).isEqualTo(2);
+    assertThat(restore((NO_LIST + " " + arguments).split(" "))).isEqualTo(2);
     assertThat(errors.toString().lines()).hasSize(1);
   }
 
@@ -239,9 +257,9 @@ class RestoreMainTest {
     return Files.write(file, new ErasureListFormat(cluster, new ErasureList(entries)).bytes());
   }
 
-  private String stateOf(String member, String... lists) {
+  private String stateOf(String member, String id, String... lists) {
     List<String> arguments = new ArrayList<>(List.of(lists));
-    arguments.addAll(List.of("--name", member, "--data", directory.resolve(member).toString()));
+    arguments.addAll(List.of("--restore-id", id, "--name", member, "--data", directory.resolve(member).toString()));
     said.getBuffer().setLength(0);
     assertThat(restore(arguments.toArray(String[]::new))).isZero();
     return said.toString()

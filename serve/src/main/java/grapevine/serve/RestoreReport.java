@@ -81,11 +81,17 @@ final class RestoreReport {
 
   static void printRecovery(RestoredShop shop, String dataOption) {
     String reset = Programs.grapevine() + " serve --reset-password";
+    String resetFactor = Programs.grapevine() + " serve --reset-second-factor";
     shop.access()
         .recoveryLines(
-            name -> reset + " '" + name.replace("'", "'\\''") + "'" + dataOption,
+            name -> reset + " " + quoted(name) + dataOption,
+            name -> resetFactor + " " + quoted(name) + dataOption,
             reset + dataOption)
         .forEach(System.out::println);
+  }
+
+  private static String quoted(String name) {
+    return "'" + name.replace("'", "'\\''") + "'";
   }
 
   static void printPayments(RestoredShop shop) throws IOException {

@@ -171,6 +171,7 @@ final class AccessScene {
 
   void logInAgain() throws Exception {
     boss = logIn(BOSS);
+    subscribe(boss, "witness");
   }
 
   /** The items of the restaurant's list of access, and of the site's. */

@@ -116,6 +116,7 @@ class AccessTableTest {
         running.kill();
         assertThat(shop.restoreInPlace("")).contains("Settings > Access");
         running = shop.start("shop");
+        scene.logInAgain();
         yield Optional.empty();
       }
       case REVOKED_KIT -> {

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RestoredAccessTest {
   private static final String NEW_PASSWORD = "other invented words";
   private static final String EMAIL = "olga@example.org";
+  private static final String NEW_EMAIL = "olga@example.com";
   private static final String LOGIN = "{'name':'%s','password':'%s'}";
 
   @TempDir Path folder;
@@ -59,13 +60,14 @@ class RestoredAccessTest {
   }
 
   @Test
-  void r30_a_stolen_tablet_a_dismissed_cook_and_an_old_password_stay_out_after_a_restore()
+  void r30_a_stolen_tablet_a_dismissed_cook_and_an_old_password_and_address_stay_out_after_a_restore()
       throws Exception {
     JsonNode stolen = pair("Terrace");
     Caller counter = Caller.withSession(shop, pair("Counter"));
     Caller cook = owner.hire(restaurantId, "COOK", "Kim");
     Caller thief = Caller.loggedIn(shop, "Olga", PASSWORD);
     confirmTheOwnersAddress();
+    Caller loggedOut = owner.hire(restaurantId, "COOK", "Lee");
     shop.chooseFolder();
     running.awaitOutput("backups have expired");
     LocalDate earlier = LocalDate.now(ZoneId.systemDefault()).minusDays(3);
@@ -73,6 +75,8 @@ class RestoredAccessTest {
 
     owner.done("DELETE " + path + "/tablets/" + stolen.path("id").asText(), "");
     owner.done("DELETE " + path + "/staff/Kim", "");
+    loggedOut.done("DELETE /v1/sessions", "");
+    owner.done("PUT /v1/email", "{'email':'%s'}", NEW_EMAIL);
     String change = "{'oldPassword':'%s','password':'%s'}";
     owner.done("PUT /v1/password", change, PASSWORD, NEW_PASSWORD);
     Caller.withClusterKey(shop).createAccount("Successor", "OPERATOR");
@@ -92,12 +96,14 @@ class RestoredAccessTest {
     assertThat(readsOrders(cook)).isFalse();
     assertThat(readsOrders(thief)).isFalse();
     assertThat(readsOrders(counter)).isTrue();
-    assertThat(readsOrders(owner)).isTrue();
+    assertThat(readsOrders(owner)).isFalse();
+    assertThat(readsOrders(loggedOut)).isFalse();
+    nobodyLearnsThatThePasswordIsGone();
+    recoverTheOwnerAndAnOperator();
     assertThat(owner.done("GET /v1/access?restaurantId=" + restaurantId, "").toString())
         .contains("Counter", "RESTORE")
         .doesNotContain("Terrace", "Kim");
-    onlyTheOwnerLearnsThatThePasswordIsGone();
-    recoverTheOwnerAndAnOperator();
+    theOldAddressGetsNoResetLink();
   }
 
   private void confirmTheOwnersAddress() throws Exception {
@@ -109,28 +115,38 @@ class RestoredAccessTest {
         "POST /v1/mail-links/confirm", "{'secret':'%s','password':'%s'}", secret, PASSWORD);
   }
 
-  private void onlyTheOwnerLearnsThatThePasswordIsGone() throws Exception {
+  private void nobodyLearnsThatThePasswordIsGone() throws Exception {
     for (String password : new String[] {PASSWORD, NEW_PASSWORD}) {
       assertThat(stranger.send("POST /v1/sessions", LOGIN, "Olga", password).body())
           .contains("CREDENTIALS_WRONG")
           .doesNotContain("restore");
     }
-    String change = "{'oldPassword':'%s','password':'%s'}";
-    assertThat(owner.send("PUT /v1/password", change, NEW_PASSWORD, PASSWORD).body())
-        .contains("A restore has removed your password");
-    assertThat(owner.send("PUT /v1/sessions", "{'password':'%s'}", NEW_PASSWORD).body())
-        .contains("A restore has removed your password");
-    owner.done("PUT /v1/sessions", "{}");
+  }
+
+  /** The new address gets the link only after the shop has dealt with the earlier requests. */
+  private void theOldAddressGetsNoResetLink() throws Exception {
+    assertThat(owner.done("GET /v1/email", "").has("email")).isFalse();
+    int mails = outside.count(EMAIL);
+    stranger.done("POST /v1/password-resets", "{'name':'%s'}", EMAIL);
+    stranger.done("POST /v1/password-resets", "{'name':'Olga'}");
+
+    owner.done("PUT /v1/email", "{'email':'%s'}", NEW_EMAIL);
+    String secret =
+        new MailTokensAndHashes(shop.directory().key()).confirmSecret(owner.accountId(), NEW_EMAIL);
+    stranger.done(
+        "POST /v1/mail-links/confirm", "{'secret':'%s','password':'%s'}", secret, NEW_PASSWORD);
+    int newMails = outside.count(NEW_EMAIL);
+    stranger.done("POST /v1/password-resets", "{'name':'%s'}", NEW_EMAIL);
+    await().atMost(Commands.PATIENCE).until(() -> outside.count(NEW_EMAIL) > newMails);
+    assertThat(outside.count(EMAIL)).isEqualTo(mails);
   }
 
   private void recoverTheOwnerAndAnOperator() throws Exception {
-    int mails = outside.count(EMAIL);
-    stranger.done("POST /v1/password-resets", "{'name':'%s'}", EMAIL);
-    await().atMost(Commands.PATIENCE).until(() -> outside.count(EMAIL) > mails);
 
     String reset = secretIn(shop.run(0, "--data shop --reset-password Olga"));
     stranger.done("POST /v1/links/use", "{'secret':'%s','password':'%s'}", reset, NEW_PASSWORD);
-    assertThat(readsOrders(Caller.loggedIn(shop, "Olga", NEW_PASSWORD))).isTrue();
+    owner = Caller.loggedIn(shop, "Olga", NEW_PASSWORD);
+    assertThat(readsOrders(owner)).isTrue();
 
     String invitation = secretIn(shop.run(0, "--data shop --reset-password"));
     String use = "{'secret':'%s','name':'Successor','password':'%s'}";

@@ -1,4 +1,5 @@
 package grapevine.benchmark.evening;
+import grapevine.ordering.accounts.RestoreMark;
 
 import grapevine.benchmark.evening.LiveOrderList.Watch;
 import grapevine.benchmark.evening.SyntheticCountry.Account;
@@ -22,6 +23,9 @@ import java.util.stream.Stream;
 
 /** The simulated users of the benchmark, with their devices and event streams. */
 final class StreamSubscribers {
+  /** The data set is restored with this id, so that the benchmark can sign valid sessions. */
+  static final String RESTORE_ID = "benchmark";
+
   private static final int OFFERS_MAX = 50;
   private static final int LIST_MAX = 1_000;
 
@@ -59,7 +63,7 @@ final class StreamSubscribers {
   /** A new session of the account. */
   static String bearer(Account account, SessionSigner sessions) {
     long now = System.currentTimeMillis();
-    String id = SyntheticCountry.hash(account.id() + now).hex();
+    String id = RestoreMark.addTo(SyntheticCountry.hash(account.id() + now).hex(), RestoreMark.next(RESTORE_ID, null));
     long end = now + SessionSigner.LIFETIME_MILLIS;
     return "Bearer "
         + sessions.sign(

@@ -51,7 +51,10 @@ class RestoreTest {
           catchThrowableOfType(RequestFailed.class, () -> guest.through(fe1).order(lost));
       assertThat(missing.problem().code()).isEqualTo("ORDER_UNKNOWN");
 
-      assertThat(ann.through(fe1).whoAmI().json().at("/account/name").asText()).isEqualTo("Ann");
+      RequestFailed ended =
+          catchThrowableOfType(RequestFailed.class, () -> ann.through(fe1).whoAmI());
+      assertThat(ended.problem().code()).isEqualTo("SESSION_INVALID");
+      ann.through(fe1).logIn("Ann", PASSWORD);
       ann.order(fe1, basket, "next-of-ann", 2);
       assertThat(ann.notices()).singleElement().asString().contains("restored from a backup");
     }

@@ -91,6 +91,8 @@ class RestoredMoneyTest {
 
     try (RunningCluster cluster = start("new")) {
       meet(cluster.frontEnd(1));
+      boss.logIn("Boss", PASSWORD);
+      owner.logIn("Vine", PASSWORD);
       refund(refundedAgain, "STOPPED");
       write(boss, "POST", "/v1/office/comparisons", body().put("account", ACCOUNT));
       JsonNode compared =

@@ -50,6 +50,12 @@ public final class FeatureLevel {
   /** The question about an account's email address stays open, and stops its reset links. */
   public static final int ADDRESS_QUESTIONS = 13;
 
+  /** The list of erasures also has replaced or removed email addresses and mail servers. */
+  public static final int LISTED_MAIL_REMOVALS = 13;
+
+  /** The decision itself refuses to give a role to somebody who does not work at the restaurant. */
+  public static final int STAFF_ACCEPT = 13;
+
   /** Sent by both ends of a link before it opens. */
   public static final String HEADER = "Grapevine-Level";
 

@@ -1,4 +1,6 @@
 package grapevine.ordering.access;
+import grapevine.ordering.accounts.AccountStorageSchema;
+import grapevine.common.release.FeatureLevel;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Bounds;
@@ -43,11 +45,27 @@ public record GrantAccess(
     if (by != null && !by.stillMay(needed, entry.restaurantId(), state)) {
       return new ForcedResult.AccessEnded();
     }
+    if (wouldHire(state)) {
+      return new ForcedResult.AccountGone();
+    }
     ForcedResult result = ((ForcedOperation) operation).decide(state);
     if (result instanceof ForcedResult.Done) {
       new AccessRecorder(state).recordGrant(entry, by == null ? null : by.accountId(), atMillis);
     }
     return result;
+  }
+
+  /**
+   * Only an accepted invitation hires, and that is not wrapped in this update. The front end checks
+   * this too, but may not have seen a dismissal yet.
+   */
+  private boolean wouldHire(ForcedState state) {
+    return entry.kind() == AccessKind.STAFF
+        && state.level() >= FeatureLevel.STAFF_ACCEPT
+        && AccountStorageSchema.<RuntimeException>living(state::find, entry.id())
+            .map(fact -> fact.toAccount(entry.id()).standingOrFirst().jobs())
+            .filter(jobs -> jobs.containsKey(entry.restaurantId()))
+            .isEmpty();
   }
 
   @Override

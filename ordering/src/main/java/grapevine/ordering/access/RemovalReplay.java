@@ -1,4 +1,9 @@
 package grapevine.ordering.access;
+import org.jspecify.annotations.Nullable;
+import grapevine.ordering.contacts.DroppedEmail;
+import grapevine.ordering.contacts.ContactReader;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
+import grapevine.ordering.accounts.RestoreMark;
 
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.grants.Removal;
@@ -20,13 +25,16 @@ public final class RemovalReplay {
   private final Deque<Removal> unchecked;
   private final List<Removal> repeated = new ArrayList<>();
   private final boolean isListComplete;
-  private boolean isRestoreRecorded;
+  private final String restoreId;
+  private @Nullable String mark;
 
   /**
    * @param listed in the order of their turns
    * @param backupLevel the feature level at which the backup was made
+   * @param restoreId as in {@link RestoreMark#next}
    */
-  public RemovalReplay(List<Removal> listed, int backupLevel) {
+  public RemovalReplay(List<Removal> listed, int backupLevel, String restoreId) {
+    this.restoreId = restoreId;
     isListComplete = OldDecisions.listsRemovals(backupLevel);
     this.listed = listed;
     unchecked = new ArrayDeque<>(listed);
@@ -34,6 +42,11 @@ public final class RemovalReplay {
 
   /** The caller must execute each step before it asks for the next. Empty when all is done. */
   public Optional<ForcedOperation> next(CommittedState state) throws CommittedState.Outdated {
+    // The shop had finished its upgrade, and the backup's level could not store what it removed.
+    int level = listed.stream().mapToInt(removal -> removal.kind().level()).max().orElse(0);
+    if (state.level() < level) {
+      return Optional.of(new RaiseFeatureLevel(level));
+    }
     List<Removal> batch = new ArrayList<>();
     while (!unchecked.isEmpty() && batch.size() < RepeatRemovals.REMOVALS_MAX) {
       Removal removal = unchecked.remove();
@@ -41,17 +54,31 @@ public final class RemovalReplay {
         batch.add(removal);
       }
     }
-    if (batch.isEmpty() && isRestoreRecorded) {
+    if (batch.isEmpty() && mark != null) {
       return Optional.empty();
     }
-    isRestoreRecorded = true;
+    if (mark == null) {
+      String inBackup = RestoreMark.<CommittedState.Outdated>in(state::fact).orElse(null);
+      mark = RestoreMark.next(restoreId, inBackup);
+    }
     repeated.addAll(batch);
-    return Optional.of(new RepeatRemovals(batch));
+    return Optional.of(new RepeatRemovals(batch, addressesOf(batch, state), mark));
   }
 
   /** Call it after the erasures, so that it names nobody who was erased. */
   public RestoredAccess outcome(CommittedState state) throws CommittedState.Outdated {
     return RestoredAccess.of(listed, repeated, isListComplete, state);
+  }
+
+  private static List<DroppedEmail> addressesOf(List<Removal> batch, CommittedState state)
+      throws CommittedState.Outdated {
+    List<DroppedEmail> addresses = new ArrayList<>();
+    for (Removal removal : batch) {
+      if (removal.kind() == Removal.Kind.EMAIL_ADDRESS) {
+        ContactReader.of(state).email(removal.id()).map(DroppedEmail::of).ifPresent(addresses::add);
+      }
+    }
+    return addresses;
   }
 
   private static boolean isMissing(Removal removal, CommittedState state)

@@ -1,4 +1,12 @@
 package grapevine.ordering.access;
+import grapevine.ordering.connections.SetMailServer;
+import grapevine.ordering.accounts.SetSecondFactorRule;
+import grapevine.ordering.accounts.SecondFactor;
+import org.jspecify.annotations.Nullable;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.mail.ConfirmEmailAddress;
+import grapevine.ordering.contacts.DroppedEmail;
+import grapevine.ordering.accounts.RestoreMark;
 
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
@@ -26,12 +34,15 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Forced update: takes away again the access that was removed after a backup, and then records the
+ * Forced update: takes away again the access that was removed after a backup, ends every login, and records the
  * restore as an {@link Ending} (R30). Only a restore makes it, before the cluster starts.
  *
  * @param removals in the order of their turns; empty if the backup lacks none
+ * @param addresses the backup's email addresses of the accounts that have replaced theirs since; null in old data
+ * @param mark the {@link RestoreMark} of this restore; null in old data
  */
-public record RepeatRemovals(List<Removal> removals) implements ForcedOperation {
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record RepeatRemovals(List<Removal> removals, @Nullable List<DroppedEmail> addresses, @Nullable String mark) implements ForcedOperation {
   public static final OperationType TYPE =
       new OperationType("repeat-removals", RepeatRemovals.class);
 
@@ -39,6 +50,8 @@ public record RepeatRemovals(List<Removal> removals) implements ForcedOperation 
 
   public RepeatRemovals {
     removals = Bounds.list("removals", removals, REMOVALS_MAX);
+    addresses = addresses == null ? null : Bounds.list("addresses", addresses, REMOVALS_MAX);
+ Bounds.optional("mark", mark, Bounds.ID_CHARS);
   }
 
   @Override
@@ -48,6 +61,12 @@ public record RepeatRemovals(List<Removal> removals) implements ForcedOperation 
       // A result does not matter: a refusal means that the backup has nothing to remove.
       var unused = repeat(removal, state);
       access.recordRepeatedRemoval(removal);
+    }
+    if (addresses != null) {
+      addresses.forEach(address -> address.store(state));
+    }
+    if (mark != null) {
+      RestoreMark.store(mark, state);
     }
     access.recordEnding(Ending.RESTORE, null, null);
     return ForcedResult.DONE;
@@ -67,6 +86,11 @@ public record RepeatRemovals(List<Removal> removals) implements ForcedOperation 
       case COURIER_APPROVAL -> new ApproveCourier(id, false).decide(state);
       case CLUSTER_KEY -> revokeKit(state);
       case CUSTOMER_BLOCK -> BlockList.repeat(removal, state);
+      case EMAIL_ADDRESS -> ConfirmEmailAddress.undo(id, state);
+ case MAIL_SERVER -> new SetMailServer(null).decide(state);
+      case SECOND_FACTOR -> SecondFactor.repeat(removal, state);
+      case SECOND_FACTOR_RULE ->
+          new SetSecondFactorRule(id, Boolean.parseBoolean(removal.remains())).decide(state);
     };
   }
 

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param staffWithoutPassword the names of the operators, owners and staff who need a reset
  * @param othersWithoutPassword how many customers and couriers need one
+ * @param withoutSecondFactor the names of all accounts whose second factor needs a reset
  * @param ownerless the ids of the restaurants whose owner was removed, and that have none now
  * @param isListComplete false for an old backup, whose shop did not list its removals
  */
@@ -25,6 +26,7 @@ public record RestoredAccess(
     List<Repeated> repeated,
     List<String> staffWithoutPassword,
     int othersWithoutPassword,
+    List<String> withoutSecondFactor,
     List<String> ownerless,
     boolean hasDeletedOperator,
     boolean isListComplete) {
@@ -51,15 +53,21 @@ public record RestoredAccess(
     }
     // All listed ones count, because an earlier restore may have taken the password.
     List<Account> locked = new ArrayList<>();
+    List<String> withoutSecondFactor = new ArrayList<>();
     for (Removal removal : listed) {
       if (removal.kind() == Removal.Kind.PASSWORD) {
         facts.account(removal.id()).filter(Account::needsPasswordReset).ifPresent(locked::add);
+      } else if (removal.kind() == Removal.Kind.SECOND_FACTOR) {
+        facts
+            .account(removal.id())
+            .filter(it -> it.secondFactor().filter(factor -> factor.secret() == null).isPresent())
+            .ifPresent(account -> withoutSecondFactor.add(account.name()));
       }
     }
     List<String> staff =
         locked.stream().filter(RestoredAccess::isAtWork).map(Account::name).sorted().toList();
     return new RestoredAccess(
-        named, staff, locked.size() - staff.size(), ownerless, hasDeletedOperator, isListComplete);
+        named, staff, locked.size() - staff.size(), withoutSecondFactor, ownerless, hasDeletedOperator, isListComplete);
   }
 
   /** One line for each kind of removal that was repeated, below a heading. */
@@ -88,9 +96,10 @@ public record RestoredAccess(
    * What the operator has to do, so that nobody who belongs to the shop is locked out.
    *
    * @param resetCommand gives the command that prints a reset link for the account with this name
+   * @param factorCommand gives the command that resets the second factor of such an account
    * @param operatorCommand the command that prints an invitation for an operator
    */
-  public List<String> recoveryLines(UnaryOperator<String> resetCommand, String operatorCommand) {
+  public List<String> recoveryLines(UnaryOperator<String> resetCommand, UnaryOperator<String> factorCommand, String operatorCommand) {
     List<String> lines = new ArrayList<>();
     if (!staffWithoutPassword.isEmpty()) {
       lines.add(
@@ -101,6 +110,11 @@ public record RestoredAccess(
       lines.add(
           "Customers and couriers who have to reset their password, with 'Forgot your password?' or a link from the office: "
               + othersWithoutPassword);
+    }
+    if (!withoutSecondFactor.isEmpty()) {
+      lines.add(
+          "These people set up a second factor after the backup, so no code works for them. Once the shop runs, each command removes one. Its owner then logs in with the password, and sets it up again:");
+      withoutSecondFactor.forEach(name -> lines.add("  " + factorCommand.apply(name)));
     }
     if (hasDeletedOperator) {
       lines.add(
@@ -117,7 +131,7 @@ public record RestoredAccess(
 
   /** A removal does not wait for a backup, so the list can lack the last ones. */
   public String requestToCheck() {
-    return "Access that was removed after %s backup is back. Ask each owner to check Settings > Access in the kitchen (/kitchen), and to repeat any change of a password since then."
+    return "Everybody has to log in again, and to turn their notifications on again. Paired tablets go on. Whoever has a second factor needs new recovery codes. Access that was removed after %s backup is back. Ask each owner to check Settings > Access in the kitchen (/kitchen), and to repeat any change of a password, an email address or a second factor since then. In the office, check the Stripe key, the Stripe accounts and the ping URL, which are those of the backup."
         .formatted(isListComplete ? "the newest" : "this");
   }
 
@@ -150,6 +164,10 @@ public record RestoredAccess(
       case COURIER_APPROVAL -> "approvals of couriers";
       case CLUSTER_KEY -> "revoked kits, with the tablets and PINs of their time";
       case CUSTOMER_BLOCK -> "blocks of customers that were made or lifted";
+      case EMAIL_ADDRESS -> "replaced or removed email addresses, which people must enter again";
+ case MAIL_SERVER -> "replaced or removed mail servers (no email goes out until you connect one in the office)";
+      case SECOND_FACTOR -> "second factors that were set up, replaced or removed";
+      case SECOND_FACTOR_RULE -> "changes of whether managers need a second factor";
     };
   }
 }

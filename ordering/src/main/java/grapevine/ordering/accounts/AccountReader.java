@@ -114,7 +114,9 @@ public record AccountReader(CommittedState committed, FactReader facts) {
     Optional<Account> account = facts.account(get.accountId()).filter(found -> !found.deleted());
     AccountGrants standing = account.map(Account::standingOrFirst).orElse(AccountGrants.FIRST);
     return new AccountQuery.FoundSession(
-        isEnded(get) || standing.hasEnded(get.sessionId(), get.passwordTurn()),
+        isEnded(get)
+            || standing.hasEnded(get.sessionId(), get.passwordTurn())
+            || RestoreMark.<CommittedState.Outdated>hasEnded(get.sessionId(), facts::remembered),
         account.map(Account::role).orElse(null),
         AccountPermissions.of(standing, facts));
   }

@@ -1,4 +1,7 @@
 package grapevine.ordering.accounts;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.grants.Removal;
+import grapevine.ordering.grants.AccessRecorder;
 
 import grapevine.ordering.grants.AccessEntry;
 import grapevine.ordering.grants.AccessKind;
@@ -56,6 +59,27 @@ public record SecondFactor(
    */
   public static void store(String accountId, @Nullable SecondFactor next, ForcedState state) {
     change(accountId, grants -> grants.withSecondFactor(next), state);
+  }
+
+  /** The same as {@link #store}, and lists the change so that a restore repeats it. */
+  public static void replace(String accountId, @Nullable SecondFactor next, ForcedState state) {
+    store(accountId, next, state);
+    String remains = next == null ? null : "another";
+    new AccessRecorder(state)
+        .recordRemoval(Removal.of(Removal.Kind.SECOND_FACTOR, accountId, null, remains));
+  }
+
+  /**
+   * Repeats a listed change in a restored shop. The list holds no secret, so an account that has
+   * enrolled since stays closed until somebody resets its second factor.
+   */
+  public static ForcedResult repeat(Removal removal, ForcedState state) {
+    long enrolledAtMillis =
+        SecondFactor.<RuntimeException>of(removal.id(), state::find)
+            .map(SecondFactor::enrolledAtMillis)
+            .orElse(0L);
+    store(removal.id(), removal.remains() == null ? null : lost(enrolledAtMillis), state);
+    return ForcedResult.DONE;
   }
 
   /** Ends the account's sessions, known devices and reset links, but nothing that it has granted. */

@@ -1,4 +1,6 @@
 package grapevine.ordering.accounts;
+import grapevine.ordering.grants.Removal;
+import grapevine.ordering.grants.AccessRecorder;
 
 import grapevine.ordering.Bounds;
 import grapevine.ordering.FactSource;
@@ -44,6 +46,9 @@ public record SetSecondFactorRule(String restaurantId, boolean requiredOfManager
   @Override
   public ForcedResult decide(ForcedState state) {
     state.keep(key(restaurantId), new Stored(requiredOfManagers));
+    String remains = Boolean.toString(requiredOfManagers);
+    new AccessRecorder(state)
+        .recordRemoval(Removal.of(Removal.Kind.SECOND_FACTOR_RULE, restaurantId, null, remains));
     return ForcedResult.DONE;
   }
 

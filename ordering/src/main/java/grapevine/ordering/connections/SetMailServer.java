@@ -1,4 +1,7 @@
 package grapevine.ordering.connections;
+import java.util.Objects;
+import grapevine.ordering.grants.Removal;
+import grapevine.ordering.grants.AccessRecorder;
 
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
@@ -26,6 +29,10 @@ public record SetMailServer(@Nullable MailServer server) implements ForcedOperat
     state.keep(
         Connections.KEY,
         new Connections(after, before.stripe(), before.stripeRevision(), before.safeguards()));
+    MailServer old = before.mailServer();
+    if (old != null && (after == null || !after.host().equals(old.host()) || !Objects.equals(after.user(), old.user()))) {
+      new AccessRecorder(state).recordRemoval(Removal.of(Removal.Kind.MAIL_SERVER, "cluster"));
+    }
     return ForcedResult.DONE;
   }
 

@@ -45,13 +45,17 @@ public record ContactReader(FactReader facts) {
 
   /** Empty if the person has given none, or has removed it. */
   public Optional<SetEmail> email(String person) throws CommittedState.Outdated {
-    return new LastWriteRegisters(facts.committed())
-        .newest(
-            SetEmail.class,
+    Optional<SetEmail> newest = new LastWriteRegisters(facts.committed()).newest(SetEmail.class,
             ContactKeys.ofPerson(person),
             SetEmail.KIND,
             set -> set.person().equals(person))
         .filter(set -> set.email() != null);
+    boolean isDropped =
+        newest.isPresent()
+            && facts
+                .find(DroppedEmail.key(person), DroppedEmail.class)
+                .equals(newest.map(DroppedEmail::of));
+    return isDropped ? Optional.empty() : newest;
   }
 
   /** Those that are not removed or dropped, and whose sessions have not ended. */

@@ -1,4 +1,6 @@
 package grapevine.ordering.erasure;
+import java.util.Set;
+import java.util.EnumSet;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
@@ -26,6 +28,8 @@ import java.util.zip.CRC32C;
  * file format.
  *
  * <p>Removals of access have such lines too, and a count of their own. Those begin with {@code #}.
+ * Release 0.8.0 calls a list damaged if it does not know a removal's kind. So the kinds that came
+ * later have another prefix and another count, which that release takes for comments.
  *
  * @param clusterId of the cluster whose list it is
  * @param damage what is wrong with the file, as in "is cut off"; empty if it is whole
@@ -44,8 +48,13 @@ public record ErasureListFormat(String clusterId, ErasureList list, Optional<Str
   private static final Pattern HEADING =
       Pattern.compile("Grapevine erasures, format (\\d{1,4}), cluster (\\w+)");
   private static final Pattern ENTRY = Pattern.compile("(\\{.*\\})\\s+(\\p{XDigit}{8})");
-  private static final String REMOVAL = "#removed ";
-  private static final Pattern REMOVALS_END = Pattern.compile("#End of (\\d{1,9}) removals");
+  private static final Pattern REMOVAL = Pattern.compile("#(also )?removed (.*)");
+  private static final Pattern REMOVALS_END = Pattern.compile("#End of (\\d{1,9}) (more )?removals");
+
+  /** The kinds that release 0.8.0 knows. */
+  private static final Set<Removal.Kind> FIRST_KINDS =
+      EnumSet.range(Removal.Kind.TABLET, Removal.Kind.CUSTOMER_BLOCK);
+
   private static final Pattern END = Pattern.compile("End of (\\d{1,9})");
 
   /**
@@ -92,6 +101,7 @@ public record ErasureListFormat(String clusterId, ErasureList list, Optional<Str
       String line = lines.get(i);
       Matcher heading = HEADING.matcher(line);
       Matcher end = END.matcher(line);
+      Matcher removed = REMOVAL.matcher(line);
       Matcher removalsEnd = REMOVALS_END.matcher(line);
       if (heading.matches()) {
         requireKnown(heading, clusterId);
@@ -101,8 +111,8 @@ public record ErasureListFormat(String clusterId, ErasureList list, Optional<Str
         hasEnded = false;
         counted = 0;
         countedRemovals = 0;
-      } else if (line.startsWith(REMOVAL)) {
-        Optional<Removal> removal = valueIn(line.substring(REMOVAL.length()), Removal.class);
+      } else if (removed.matches()) {
+        Optional<Removal> removal = valueIn(removed.group(2), Removal.class);
         removal.ifPresent(removals::add);
         if (removal.isEmpty()) {
           damage.add("is damaged in line " + (i + 1));
@@ -112,6 +122,7 @@ public record ErasureListFormat(String clusterId, ErasureList list, Optional<Str
         if (Integer.parseInt(removalsEnd.group(1)) != countedRemovals) {
           damage.add("has " + countedRemovals + " removals, but counts " + removalsEnd.group(1));
         }
+        countedRemovals = 0;
       } else if (end.matches()) {
         if (Integer.parseInt(end.group(1)) != counted) {
           damage.add("has " + counted + " erasures, but its last line counts " + end.group(1));
@@ -137,12 +148,21 @@ public record ErasureListFormat(String clusterId, ErasureList list, Optional<Str
         new StringBuilder("Grapevine erasures, format " + FORMAT + ", cluster " + clusterId + "\n")
             .append("# It names nobody. Keep it with the backups: a restore erases these again.\n");
     list.entries().forEach(entry -> text.append(lineOf(entry)));
-    list.removals().forEach(removal -> text.append(REMOVAL).append(lineOf(removal)));
-    if (!list.removals().isEmpty()) {
-      text.append("#End of ").append(list.removals().size()).append(" removals\n");
-    }
+    appendRemovals(text, true, "#removed ", " removals");
+    appendRemovals(text, false, "#also removed ", " more removals");
     text.append("End of ").append(list.entries().size()).append('\n');
     return text.toString().getBytes(StandardCharsets.US_ASCII);
+  }
+
+  private void appendRemovals(StringBuilder text, boolean ofFirstKinds, String prefix, String end) {
+    List<Removal> removals =
+        list.removals().stream()
+            .filter(removal -> FIRST_KINDS.contains(removal.kind()) == ofFirstKinds)
+            .toList();
+    removals.forEach(removal -> text.append(prefix).append(lineOf(removal)));
+    if (!removals.isEmpty()) {
+      text.append("#End of ").append(removals.size()).append(end).append('\n');
+    }
   }
 
   /** A list is ASCII. So any other byte is part of a byte order mark, or of UTF-16. */

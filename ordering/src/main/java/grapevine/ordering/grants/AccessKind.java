@@ -16,12 +16,12 @@ import java.util.List;
  * and roles. {@code AccessTableTest} holds a real server to all of them.
  */
 public enum AccessKind {
-  /** A login. Its signature and the account's password turn enforce this row. */
-  SESSION(ENDS, ENDS, STAYS, ENDS, STAYS, STAYS, ENDS),
+  /** A login. Its signature, the account's password turn and the restore's mark enforce this row. */
+  SESSION(ENDS, ENDS, STAYS, ENDS, STAYS, ENDS, ENDS),
   /** A device that has logged in before. It only has its own count of wrong passwords. */
   KNOWN_DEVICE(ENDS, ENDS, STAYS, ENDS, STAYS, STAYS, ENDS),
   /** A kitchen's notifications on one device. They follow the session and its role. */
-  PUSH_SUBSCRIPTION(ENDS, ENDS, ENDS, ENDS, STAYS, STAYS, STAYS),
+  PUSH_SUBSCRIPTION(ENDS, ENDS, ENDS, ENDS, STAYS, ENDS, STAYS),
   PIN(ENDS, ENDS, ENDS, ENDS, STAYS, STAYS, ENDS),
   INVITATION(ENDS, ENDS, ENDS, ENDS, ENDS, ENDS, ENDS),
   /** It also ends with the password that it would reset. */

@@ -52,7 +52,9 @@ public record AccessRecorder(ForcedState state) {
 
   /** Lists a removal, so that a restore repeats it. */
   public void recordRemoval(Removal removal) {
-    store(removal.key(), new Removal.Stored(removal.inTurn(nextTurn()), Removal.ALL));
+    if (state.level() >= removal.kind().level()) {
+      store(removal.key(), new Removal.Stored(removal.inTurn(nextTurn()), Removal.ALL));
+    }
   }
 
   /**

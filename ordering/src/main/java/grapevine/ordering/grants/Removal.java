@@ -1,4 +1,5 @@
 package grapevine.ordering.grants;
+import grapevine.common.release.FeatureLevel;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Bounds;
@@ -12,8 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id what was removed; its {@link Kind} says which id that is
  * @param restaurantId null unless the kind names it
- * @param remains the role, the session id, the account id or the block that its {@link Kind} says
- *     can remain; null if nothing does
+ * @param remains what its {@link Kind} says can remain; null if nothing does
  * @param passwordTurn the account's password turn after a removal of its password or sessions
  * @param turn its number in the {@link AccessHistory}, which is unrelated to the password turn
  */
@@ -48,7 +48,24 @@ public record Removal(
     /** The earlier cluster key. The id is always {@code cluster}. */
     CLUSTER_KEY,
     /** A restaurant's block of customers. The block remains, as JSON, until it is lifted. */
-    CUSTOMER_BLOCK
+    CUSTOMER_BLOCK,
+    /** An account's earlier confirmed email address. The id is the account's. */
+    EMAIL_ADDRESS,
+    /** The earlier mail server, which could read reset links. The id is always {@code cluster}. */
+    MAIL_SERVER,
+    /** An account's way to log in before its second factor changed. A new factor can remain. */
+    SECOND_FACTOR,
+    /** A restaurant's earlier choice whether managers need a second factor. The new one remains. */
+    SECOND_FACTOR_RULE;
+
+    /** The feature level from which a shop lists removals of this kind. */
+    public int level() {
+      return switch (this) {
+        case EMAIL_ADDRESS, MAIL_SERVER -> FeatureLevel.LISTED_MAIL_REMOVALS;
+        case SECOND_FACTOR, SECOND_FACTOR_RULE -> FeatureLevel.SECOND_FACTOR;
+        default -> FeatureLevel.FLOOR;
+      };
+    }
   }
 
   /** The stored fact of a removal. */

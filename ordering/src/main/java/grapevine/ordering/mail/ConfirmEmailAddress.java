@@ -32,7 +32,7 @@ public record ConfirmEmailAddress(String personId, MailTokensAndHashes.Hashes ha
             .find(key, MailStorageSchema.ConfirmedAddress.class)
             .filter(confirmed::equals)
             .isEmpty()) {
-      new RevokeResetLinks(personId).decide(state);
+      RevokeResetLinks.revoke(personId, state);
     }
     state.keep(key, confirmed);
     if (AccountStorageSchema.<RuntimeException>living(state::find, personId).isPresent()) {
@@ -40,6 +40,16 @@ public record ConfirmEmailAddress(String personId, MailTokensAndHashes.Hashes ha
     }
     new RecordUnsentMail(personId, hashes.address(), null, atMillis).decide(state);
     return new SetMailOptOut(hashes.mailbox(), false).decide(state);
+  }
+
+  /** For a restore: the account's address is no longer confirmed, so it gets no reset link. */
+  public static ForcedResult undo(String accountId, ForcedState state) {
+    String key = MailStorageSchema.confirmedKey(accountId);
+    if (AccountStorageSchema.<RuntimeException>living(state::find, accountId).isPresent()) {
+      state.keep(
+          key, new MailStorageSchema.ConfirmedAddress("", ErasedValues.audienceOf(accountId)));
+    }
+    return ForcedResult.DONE;
   }
 
   @Override

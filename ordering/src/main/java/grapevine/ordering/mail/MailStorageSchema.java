@@ -22,7 +22,7 @@ public final class MailStorageSchema {
 
   private MailStorageSchema() {}
 
-  /** The address that a person has confirmed last, as in {@link MailTokensAndHashes.Hashes}. */
+  /** The address that a person has confirmed last, as in {@link MailTokensAndHashes.Hashes}. It is empty if a restore has removed it. */
   record ConfirmedAddress(String address, String audience) {}
 
   /**

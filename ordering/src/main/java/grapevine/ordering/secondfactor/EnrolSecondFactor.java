@@ -32,7 +32,7 @@ public record EnrolSecondFactor(
       return new ForcedResult.AccessEnded();
     }
     boolean replaces = SecondFactor.<RuntimeException>of(accountId, state::find).isPresent();
-    SecondFactor.store(accountId, factor, state);
+    SecondFactor.replace(accountId, factor, state);
     SecondFactor.endSessions(accountId, state);
     new AccessRecorder(state)
         .recordGrant(SecondFactor.recoveryCodesOf(accountId), accountId, notice.atMillis());

@@ -25,7 +25,7 @@ public record RemoveSecondFactor(String accountId, boolean reset, AccountNotice 
     if (SecondFactor.<RuntimeException>of(accountId, state::find).isEmpty()) {
       return ForcedResult.DONE;
     }
-    SecondFactor.store(accountId, null, state);
+    SecondFactor.replace(accountId, null, state);
     if (reset) {
       SecondFactor.endSessions(accountId, state);
     }

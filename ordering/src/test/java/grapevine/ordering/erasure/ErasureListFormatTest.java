@@ -98,6 +98,21 @@ class ErasureListFormatTest {
   }
 
   @Test
+  void later_kinds_of_removal_are_comments_to_the_release_that_knows_only_the_first_kinds()
+      throws IOException {
+    ErasureList first = new ErasureList(ALL.entries(), List.of(role("COOK", 4)));
+    Removal address = Removal.of(Removal.Kind.EMAIL_ADDRESS, "a");
+    ErasureList both = first.plus(new ErasureList(List.of(), List.of(address)));
+    String text = textOf(both);
+
+    assertThat(text.replaceAll("(?m)^#(also removed .*|End of 1 more removals)\n", ""))
+        .isEqualTo(textOf(first));
+    assertThat(read(text)).isEqualTo(new ErasureListFormat("0123abcd", both));
+    assertThat(read(text.replace("#also", "#alas")).damage())
+        .contains("has 0 removals, but counts 1");
+  }
+
+  @Test
   void of_two_removals_of_one_thing_the_later_counts() {
     ErasureList demoted = new ErasureList(List.of(), List.of(role("COOK", 4)));
     ErasureList dismissed = new ErasureList(List.of(), List.of(role(null, 9)));

@@ -107,7 +107,8 @@ public record MarkedBackup(Path data, MachineSettings settings, ClusterKey key, 
           found.set(Connections.in(state).safeguardsOrNone());
           return Optional.empty();
         },
-        0);
+        0,
+        TAG);
     Files.delete(scratch);
     return Optional.ofNullable(found.get()).orElseThrow();
   }

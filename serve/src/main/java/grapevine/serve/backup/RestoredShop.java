@@ -1,4 +1,5 @@
 package grapevine.serve.backup;
+import java.util.UUID;
 
 import grapevine.common.Json;
 import grapevine.common.machine.MachineSettings;
@@ -96,7 +97,8 @@ public record RestoredShop(
             prepared,
             erasures,
             reconciliations(manifest.atMillis()),
-            updates.generation);
+            updates.generation,
+ UUID.randomUUID().toString());
     if (manifest.digest() != null && manifest.digest() != cluster.backupDigest()) {
       throw FetchedBackup.damaged("its digest differs from the one that the shop had");
     }

@@ -160,14 +160,15 @@ record SecondFactorApi(
       return CompletableFuture.completedFuture(Optional.empty());
     }
     return find(call, accountId)
-        .thenApply(
+        .thenCompose(
             found ->
                 Optional.ofNullable(found.account())
                     .filter(account -> account.secondFactor().isPresent())
-                    .flatMap(account -> enrolled(call, account)));
+                    .map(account -> enrolled(call, account))
+                    .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
   }
 
-  private Optional<Reply> enrolled(ApiCallContext call, Account account) {
+  private CompletableFuture<Optional<Reply>> enrolled(ApiCallContext call, Account account) {
     SecondFactor factor = account.secondFactor().orElseThrow();
     RecoveryCodes codes =
         codesOfEnrolment(
@@ -177,14 +178,15 @@ record SecondFactorApi(
             account.standingOrFirst().passwordTurn());
     if (!codes.hashes().equals(factor.recoveryCodes())
         || call.nowMillis() - factor.enrolledAtMillis() >= CodeUse.RETRY_MILLIS) {
-      return Optional.empty();
+ return CompletableFuture.completedFuture(Optional.empty());
     }
     calls.sessions().changed(account.id());
     // Every retry gets the same session, so a logout ends them all.
     String sessionId = "s-" + call.callIdOfStep("session").hex();
-    Session session = opener.open(sessionId, account, factor.enrolledAtMillis());
-    return Optional.of(
-        Reply.json(200, new Enrolled(codes.shown(), opener.loggedIn(call.request(), session))));
+    return opener
+        .open(call, sessionId, account, factor.enrolledAtMillis())
+        .thenApply(session -> new Enrolled(codes.shown(), opener.loggedIn(call.request(), session)))
+        .thenApply(enrolled -> Optional.of(Reply.json(200, enrolled)));
   }
 
   private RecoveryCodes codesOfEnrolment(

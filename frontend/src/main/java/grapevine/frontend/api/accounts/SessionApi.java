@@ -104,7 +104,7 @@ CodeCheck codes, MailTokensAndHashes keys,
           return new LoginCheck(passwords, attempts, keys)
               .account(call, body.name(), body.password(), opener.deviceOf(request))
               .thenApply(found -> found.orElseThrow(ProblemCode.CREDENTIALS_WRONG::refused))
- .thenCompose(account -> codes.require(call, account, body.code()).thenApply(right -> opener.open(account, call.nowMillis())))
+ .thenCompose(account -> codes.require(call, account, body.code()).thenCompose(right -> opener.open(call, account)))
  .thenApply(session -> Reply.json(201, opener.loggedIn(request, session)));
         });
   }

@@ -1,4 +1,7 @@
 package grapevine.frontend.api.accounts;
+import grapevine.frontend.api.ApiCallContext;
+import java.util.concurrent.CompletableFuture;
+import grapevine.ordering.accounts.RestoreMark;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.frontend.http.ApiRequest;
@@ -26,14 +29,22 @@ public record SessionOpener(SessionSigner signer) {
       @Nullable String authenticatedAt,
       @Nullable String device) {}
 
-  public Session open(Account account, long nowMillis) {
-    return open("s-" + UUID.randomUUID(), account, nowMillis);
+  public CompletableFuture<Session> open(ApiCallContext call, Account account) {
+    return open(call, "s-" + UUID.randomUUID(), account, call.nowMillis());
   }
 
   /**
+   * @param sessionId gets the {@link RestoreMark} added, so that the next restore ends the session
    * @param account read after any change that has ended its sessions
    */
-  public Session open(String sessionId, Account account, long nowMillis) {
+  public CompletableFuture<Session> open(
+      ApiCallContext call, String sessionId, Account account, long nowMillis) {
+    return call.ask(RestoreMark.QUERY)
+        .thenApply(seen -> RestoreMark.addTo(sessionId, seen.answer().accountId()))
+        .thenApply(markedId -> sessionOf(markedId, account, nowMillis));
+  }
+
+  private static Session sessionOf(String sessionId, Account account, long nowMillis) {
     int turn = account.standingOrFirst().passwordTurn();
     return new Session(
         sessionId,

@@ -125,10 +125,14 @@ record SessionReplacement(
   private CompletableFuture<Optional<Reply>> answer(
       ApiCallContext call, Change<?> change, Account account) {
     calls.sessions().changed(account.id());
-    Session session = opener.open(newSessionId(call), account, call.nowMillis());
-    SessionOpener.LoggedIn login = opener.loggedIn(call.request(), session);
-    return AccessToCheck.afterOwnEnding(call, account, change.ending())
-        .thenApply(toCheck -> Optional.of(Reply.json(200, change.answer(login, toCheck))));
+    return opener
+        .open(call, newSessionId(call), account, call.nowMillis())
+        .thenApply(session -> opener.loggedIn(call.request(), session))
+        .thenCompose(
+            login ->
+                AccessToCheck.afterOwnEnding(call, account, change.ending())
+                    .thenApply(toCheck -> change.answer(login, toCheck)))
+        .thenApply(answer -> Optional.of(Reply.json(200, answer)));
   }
 
   private static String newSessionId(ApiCallContext call) {

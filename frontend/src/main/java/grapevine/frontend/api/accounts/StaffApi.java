@@ -77,20 +77,17 @@ record StaffApi(ClusterEndpointWrapper calls) {
         .thenApply(changed -> Reply.json(200, changed));
   }
 
-  /**
-   * A mistyped name must not let a stranger into the kitchen, so only couriers are added by name.
-   */
+  /** Nobody becomes staff without accepting an invitation. */
   private static void requirePossible(Account account, String restaurantId, StaffRole job) {
+    if (job != null && !account.standingOrFirst().jobs().containsKey(restaurantId)) {
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          "/job",
+          "This person does not work here. Staff join by accepting an invitation: create a link with POST /v1/links, or under “Invite a team member”, and send it to them.");
+    }
     if (job == StaffRole.DRIVER && account.role() != Role.COURIER) {
       throw ProblemCode.FIELD_INVALID.refusedAt(
           "/job",
           "A driver needs a courier account. Send the person an invitation link for drivers.");
-    }
-    if (job != null
-        && job != StaffRole.DRIVER
-        && !account.standingOrFirst().jobs().containsKey(restaurantId)) {
-      throw ProblemCode.FIELD_INVALID.refusedAt(
-          "/job", "Managers and cooks join through an invitation link. Send the person a link.");
     }
   }
 }

@@ -226,7 +226,7 @@ class SecondFactorTest {
 
   @Test
   void a_restore_brings_back_no_recovery_code() {
-    frontEnd.cluster().force(new RepeatRemovals(List.of()));
+    frontEnd.cluster().force(new RepeatRemovals(List.of(), null, null));
 
     assertThat(logIn(phone.recoveryCode(0)).text("detail")).contains("ends all recovery codes");
     Person owner = Person.guest(frontEnd).withSessionOf(logIn(phone.code()));

@@ -65,10 +65,37 @@ class StaffTest {
   }
 
   @Test
+  void a_courier_is_not_hired_without_accepting() {
+    Person wes = Person.account(frontEnd, "wes", Role.COURIER);
+    HttpAnswer refused = setJob("wes", "DRIVER");
+    assertThat(refused.refusal()).isEqualTo("400 FIELD_INVALID");
+    assertThat(refused.text("detail")).contains("POST /v1/links");
+    assertThat(takeaway.owner().ids(takeaway.path() + "/staff")).isEmpty();
+
+    done(acceptAsDriver(wes));
+
+    assertThat(takeaway.owner().ids(takeaway.path() + "/staff")).containsExactly("wes");
+  }
+
+  @Test
+  void a_change_of_role_does_not_bring_back_somebody_who_was_just_dismissed() {
+    takeaway.hire("kim", StaffRole.COOK);
+    Person owner = takeaway.owner();
+    frontEnd
+        .cluster()
+        .beforeNextDecision(
+            () -> frontEnd.cluster().force(new SetStaffRole(takeaway.id(), "kim", null)));
+
+    assertThat(owner.put(takeaway.path() + "/staff/kim", "{'job':'MANAGER'}").status())
+        .isEqualTo(404);
+    assertThat(takeaway.owner().ids(takeaway.path() + "/staff")).isEmpty();
+  }
+
+  @Test
   void a_restaurant_approves_a_courier_for_its_own_deliveries_only() {
     Person wes = Person.account(frontEnd, "wes", Role.COURIER);
     String id = takeaway.accepted();
-    done(setJob("wes", "DRIVER"));
+    done(acceptAsDriver(wes));
     wes.work(id, "claim");
     assertThat(wes.get("/v1/deliveries").refusal()).isEqualTo("403 NOT_APPROVED");
   }
@@ -112,11 +139,15 @@ class StaffTest {
 
   @Test
   void a_person_has_a_limited_number_of_jobs() {
-    frontEnd.bearer("dev", Role.COURIER);
+    Person dev = Person.account(frontEnd, "dev", Role.COURIER);
     for (int n = 0; n < Bounds.JOBS; n++) {
       frontEnd.cluster().force(new SetStaffRole("r" + n, "dev", StaffRole.DRIVER));
     }
-    assertThat(setJob("dev", "DRIVER").refusal()).isEqualTo("409 STAFF_FULL");
+    assertThat(acceptAsDriver(dev).refusal()).isEqualTo("409 STAFF_FULL");
+  }
+
+  private HttpAnswer acceptAsDriver(Person courier) {
+    return courier.post("/v1/links/use", "{'secret':'" + takeaway.invite(StaffRole.DRIVER) + "'}");
   }
 
   private HttpAnswer setJob(String name, String job) {

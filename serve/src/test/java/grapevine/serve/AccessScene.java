@@ -1,4 +1,5 @@
 package grapevine.serve;
+import java.util.Map;
 
 import static grapevine.serve.Caller.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -174,15 +175,28 @@ final class AccessScene {
     subscribe(boss, "witness");
   }
 
-  /** The items of the restaurant's list of access, and of the site's. */
-  List<JsonNode> listed() throws Exception {
+  /** The items of the restaurant's list of access, and of the site's. Only the manager is asked about the address. */
+List<JsonNode> listed(AccessKind kind) throws Exception {
+if (kind == AccessKind.EMAIL_ADDRESS) { return questionAboutAddress(); }
     List<JsonNode> items = new ArrayList<>();
     boss.done("GET /v1/access?restaurantId=" + restaurantId, "").path("items").forEach(items::add);
     boss.done("GET /v1/access", "").path("items").forEach(items::add);
     return items;
   }
 
-  void keep(AccessKind kind, String id) throws Exception {
+  private List<JsonNode> questionAboutAddress() throws Exception {
+String login = "{'name':'%s','password':'%s'}";
+if (!stranger.may("POST /v1/sessions", login, name("manager"), managerPassword)) { return List.of(); }
+String reason = Caller.loggedIn(shop, name("manager"), managerPassword).done("GET /v1/email", "").path("reasonToCheck").asText();
+Map<String, Object> item = Map.of("kind", AccessKind.EMAIL_ADDRESS, "reasonsToCheck", reason.isEmpty() ? List.of() : List.of(reason));
+return List.of(Json.read(Json.text(item), JsonNode.class));
+}
+
+void keep(AccessKind kind, String id) throws Exception {
+if (kind == AccessKind.EMAIL_ADDRESS) {
+Caller.loggedIn(shop, name("manager"), managerPassword).done("POST /v1/email/kept", "{'email':'%s'}", email("manager"));
+return;
+}
     String where = kind == AccessKind.OPERATOR ? "" : "'restaurantId':'" + restaurantId + "',";
     boss.done(
         "POST /v1/access/kept", "{" + where + "'entries':[{'kind':'%s','id':'%s'}]}", kind, id);

@@ -87,7 +87,7 @@ class AccessTableTest {
         requireWorking(entry, cell);
       }
       boolean asks = cell(kind, ending) == Outcome.ASKS;
-      assertThat(reasons(scene.listed(), kind, entry).contains(ending.name()))
+      assertThat(reasons(scene.listed(kind), kind, entry).contains(ending.name()))
           .as(cell + " is listed to check")
           .isEqualTo(asks);
       if (answered.isPresent()) {
@@ -97,7 +97,7 @@ class AccessTableTest {
       }
       if (asks) {
         scene.keep(kind, entry.id());
-        assertThat(reasons(scene.listed(), kind, entry)).as(cell + ", once kept").isEmpty();
+        assertThat(reasons(scene.listed(kind), kind, entry)).as(cell + ", once kept").isEmpty();
       }
     }
     checkFading(ending, entries);

@@ -121,7 +121,22 @@ class PassedQuestionsTest {
     assertThat(questions("")).isEmpty();
   }
 
-  private Person operator(Person by, String name) {
+  @Test
+void the_email_address_is_named_on_that_day_but_no_question_is_stored() {
+  Person ann = Person.guest(frontEnd).signUp("ann", Role.CUSTOMER);
+  String address = "{'email':'ann@example.org'}";
+  done(ann.put("/v1/email", address));
+
+  HttpAnswer loggedOut = ann.logOutEverywhere();
+
+  assertThat(lines(loggedOut.json().path("toCheck"))).containsExactly("ann@example.org LOGOUT_EVERYWHERE");
+  ann = ann.withSessionOf(loggedOut);
+  done(ann.post("/v1/email/kept", address));
+  frontEnd.cluster().raiseLevel();
+  assertThat(done(ann.get("/v1/email")).has("reasonToCheck")).isFalse();
+}
+
+private Person operator(Person by, String name) {
     frontEnd.advance(Duration.ofSeconds(1));
     done(by.post("/v1/accounts", account(name, Role.OPERATOR)));
     return site.logIn(name, PASSWORD);

@@ -30,11 +30,17 @@ export const endingSessions = (method, path) => {
 /** @type {(content: HTMLElement, news: string, toCheck: Entry[], close: HTMLElement) => void} Shows what has ended, and what needs a check. */
 export const afterEnding = (content, news, toCheck, close) => {
   const address = toCheck.find(({kind}) => kind === 'EMAIL_ADDRESS');
-  fill(content, notice('good', h('p', {}, news, ' ', whatElseEnded())), address?.name && addressQuestion(address.name),
-    toCheckList(toCheck.filter(entry => entry !== address)), close);
+  fill(
+    content,
+    notice('good', h('p', {}, news, ' ', whatElseEnded())),
+    address?.name && addressQuestion(address.name),
+    toCheckList(toCheck.filter(entry => entry !== address)),
+    close,
+  );
   close.focus();
 };
 
 /** Customers have no PIN and no invitations, so they are not told. Staff have a customer's account, so the kitchen's page is what tells them apart. */
-export const whatElseEnded = () => (['RESTAURANT', 'OPERATOR'].includes(account()?.role) || location.pathname.startsWith('/kitchen'))
-  && t('This also ends your PIN for tablets, and your unused invitations.');
+export const whatElseEnded = () =>
+  (['RESTAURANT', 'OPERATOR'].includes(account()?.role) || location.pathname.startsWith('/kitchen')) &&
+  t('This also ends your PIN for tablets, and your unused invitations.');

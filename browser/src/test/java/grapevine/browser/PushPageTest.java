@@ -1,4 +1,5 @@
 package grapevine.browser;
+import org.openqa.selenium.Keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -105,7 +106,7 @@ class PushPageTest {
   }
 
   @Test
-  void a_kitchen_subscribes_anew_for_another_key_and_its_logout_ends_the_subscription()
+  void a_kitchen_subscribes_anew_for_another_key_or_session_and_its_logout_ends_the_subscription()
       throws Exception {
     Workers.logIn(browser, home + "/kitchen", "Olga");
     browser.visit(home + "/kitchen#/inbox/" + Customer.RESTAURANT);
@@ -122,7 +123,14 @@ class PushPageTest {
     assertThat(service.messageAt("/kitchen2").path("title").asText()).startsWith("New order");
 
     browser.visit(home + "/kitchen#/account");
-    browser.click("//button[.='Log out']");
+browser.click("#log-out-everywhere");
+browser.type("#everywhere-password", Workers.PASSWORD, Keys.ENTER);
+browser.awaitText("dialog", "You have been logged out on all other devices.");
+browser.click("dialog [data-do=close]");
+owner = Workers.session(home, "Olga");
+await().until(() -> subscriptions(owner), now -> now.size() == 1);
+
+browser.click("//button[.='Log out']");
     browser.awaitTrue("!localStorage['/kitchen'] && !localStorage['grapevine.push']");
     assertThat(subscriptions(owner)).isEmpty();
     assertThat(browser.complaints()).isEmpty();

@@ -1,4 +1,5 @@
 package grapevine.frontend.api.accounts;
+import grapevine.frontend.fake.Phone;
 
 import static grapevine.frontend.fake.Shop.done;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -105,7 +106,20 @@ class SessionReplacementTest {
   }
 
   @Test
-  void a_copied_session_cannot_log_out_everywhere_without_the_password() {
+void only_a_retry_can_repeat_the_code() {
+  Phone phone = Phone.enrol(frontEnd, owner);
+  String path = "/v1/sessions/others";
+  String body = "{'password':'%s','code':'%s'}".formatted(OLD, phone.code());
+  assertThat(phone.owner().logOutEverywhere().refusal()).isEqualTo("403 CODE_REQUIRED");
+  done(phone.owner().post(path, body, KEY));
+
+  assertThat(Way.LOGOUT_EVERYWHERE.send(phone.owner(), KEY).refusal()).isEqualTo("403 CODE_REQUIRED");
+  Person next = owner.withSessionOf(phone.owner().post(path, body, KEY));
+
+  assertThat(next.post(path, body, "another-key").refusal()).isEqualTo("403 CODE_WRONG");
+}
+
+@Test void a_copied_session_cannot_log_out_everywhere_without_the_password() {
     assertThat(owner.post("/v1/sessions/others", "{}").status()).isEqualTo(400);
     assertThat(Way.LOGOUT_EVERYWHERE.send(owner, KEY, "a guess").text("pointer")).isEqualTo("/password");
 

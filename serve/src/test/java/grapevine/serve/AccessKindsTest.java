@@ -83,15 +83,19 @@ class AccessKindsTest {
             .flatMap(JsonNode::valueStream)
             .filter(operation -> returnsSecret(operation, contract))
             .map(operation -> operation.path("operationId").asText()),
-        Map.of(
-            "logIn", SESSION,
-            "renewSession", SESSION,
-            "pairTablet", TABLET,
-            "createOneTimeLink", INVITATION,
-            "createWebhook", WEBHOOK,
-            "listWebhooks", WEBHOOK,
-            "updateWebhook", WEBHOOK,
-            "deleteWebhook", WEBHOOK));
+        Map.ofEntries(
+            Map.entry("logIn", SESSION),
+            Map.entry("renewSession", SESSION),
+            Map.entry("changePassword", SESSION),
+            Map.entry("logOutEverywhere", SESSION),
+            Map.entry("enrolSecondFactor", SESSION),
+            Map.entry("createSecondFactorSecret", AccessKind.SECOND_FACTOR),
+            Map.entry("pairTablet", TABLET),
+            Map.entry("createOneTimeLink", INVITATION),
+            Map.entry("createWebhook", WEBHOOK),
+            Map.entry("listWebhooks", WEBHOOK),
+            Map.entry("updateWebhook", WEBHOOK),
+            Map.entry("deleteWebhook", WEBHOOK)));
   }
 
   @Test

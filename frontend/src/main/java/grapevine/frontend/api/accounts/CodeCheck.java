@@ -114,7 +114,7 @@ public final class CodeCheck {
               return attempts.attemptOnDevice(
                   "code/" + guesser,
                   () -> use.record().thenCompose(result -> counted(call, result, free)),
-                  result -> result != CodeUse.Result.WRONG);
+                  result -> result == CodeUse.Result.ACCEPTED);
             })
         .thenAccept(result -> requireAccepted(call, result));
   }

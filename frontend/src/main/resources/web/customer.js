@@ -3,13 +3,16 @@
 import {basketCount, basketNow, isOpenOrder, onBasket} from './orders/basket.js';
 import {knownRestaurant} from './orders/shop-reads.js';
 import {menuView} from './restaurants/customer-menu.js';
-import {account, onSession} from './shared/api.js';
+import {account, onPasswordRequired, onSession} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
 import {h, setOrRemove} from './shared/dom.js';
 import {t} from './shared/i18n.js';
 import {legalTextView, linkInFooter} from './shared/legal-links.js';
 import {address, go, loaded, place, showAs, start} from './shared/router.js';
 import {shopBefore} from './shared/shop-before.js';
+
+// The checkout can change an account's email address, and does not load the login.
+onPasswordRequired(async () => (await import('./accounts/reauthentication.js')).askForPassword());
 
 const main = document.getElementById('main');
 

@@ -170,10 +170,16 @@ class AccessPageTest {
     browser.find("#new-pin");
     cluster.setTimeOfDay(cluster.clock().instant().plus(Duration.ofMinutes(11)));
     browser.keepTimeWith(cluster.clock());
+    browser.visit(home + "/kitchen#/profile/" + Customer.RESTAURANT);
+    browser.click("#save-profile");
+    browser.awaitText("#profile-said", "Saved.");
+    browser.visit(home + "/kitchen#/money/" + Customer.RESTAURANT);
+    browser.click("#downloads summary", "#download-orders", "dialog [data-do=close]");
+    browser.awaitText("#downloads", "This needs your password.");
     browser.visit(home + "/kitchen#/staff/" + Customer.RESTAURANT);
 
     browser.click("#save-invite", "dialog [data-do=close]");
-    browser.awaitText("#invite-said", "This needs your password. Nothing was changed.");
+    browser.awaitText("#invite-said", "This needs your password. Try again, and enter it.");
     browser.click("#save-invite");
     browser.type("#password-again", "a guess", Keys.ENTER);
     browser.awaitText("dialog", "The password is wrong.");

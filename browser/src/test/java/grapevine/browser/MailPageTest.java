@@ -44,6 +44,25 @@ class MailPageTest {
     orderAsGuest();
     confirmAndReset();
     assertThat(browser.complaints()).isEmpty();
+    changeAddressAtCheckout();
+  }
+
+  /** The checkout does not load the login, and must still be able to ask for the password. */
+  private void changeAddressAtCheckout() {
+    toAnotherDevice();
+    Workers.account(home, "Bea", "CUSTOMER");
+    Workers.logIn(browser, home + "/#/account", "Bea");
+    cluster.setTimeOfDay(cluster.clock().instant().plus(Duration.ofMinutes(11)));
+    browser.keepTimeWith(cluster.clock());
+    Customer.fillBasket(browser, home);
+    Customer.toCheckout(browser);
+    Customer.sayWhere(browser);
+    browser.type("#email", "bea@example.org");
+    browser.click("#place");
+    browser.type("#password-again", Workers.PASSWORD);
+    browser.picture("password-at-checkout");
+    browser.click("#confirm-password");
+    link("bea@example.org", "/mail#/order/");
   }
 
   private void switchOn() {

@@ -69,6 +69,23 @@ const KINDS = {
     : tParts('{{who}} stopped requiring a second factor of the managers of {{restaurant}}.', {who, restaurant: place(restaurant)})],
   KIT_DOWNLOADED: [t('Emergency kits downloaded'), who => tParts('{{who}} downloaded the emergency kit.', {who})],
   KIT_REVOKED: [t('Emergency kits revoked'), who => tParts('{{who}} revoked the emergency kit.', {who})],
+  STAFF_JOB_SET: [t('Staff roles changed'), (who, {account, details, restaurant}) =>
+    tParts('{{who}} made {{person}} {{role}} at {{restaurant}}.', {who, person: person(account), role: invitee(details), restaurant: place(restaurant)})],
+  STAFF_REMOVED: [t('Staff removed'), (who, {account, restaurant}) =>
+    tParts('{{who}} removed {{person}} from the staff of {{restaurant}}.', {who, person: person(account), restaurant: place(restaurant)})],
+  PASSWORD_CHANGED: [t('Passwords changed'), who => tParts('{{who}} changed their password.', {who})],
+  PASSWORD_RESET: [t('Passwords reset'), who => tParts('{{who}} chose a new password with a reset link.', {who})],
+  LOGGED_OUT_EVERYWHERE: [t('Logouts on all devices'), who => tParts('{{who}} logged out everywhere.', {who})],
+  PIN_SET: [t('PINs chosen'), who => tParts('{{who}} chose a PIN.', {who})],
+  WEBHOOK_ADDED: [t('Webhooks added'), (who, {restaurant}) => restaurant
+    ? tParts('{{who}} added a webhook to {{restaurant}}.', {who, restaurant: place(restaurant)}) : tParts('{{who}} added a webhook for all restaurants.', {who})],
+  WEBHOOK_REMOVED: [t('Webhooks removed'), (who, {restaurant}) => restaurant
+    ? tParts('{{who}} removed a webhook of {{restaurant}}.', {who, restaurant: place(restaurant)}) : tParts('{{who}} removed a webhook for all restaurants.', {who})],
+  ACCESS_KEPT: [t('Access kept'), (who, {restaurant}) => restaurant
+    ? tParts('{{who}} checked and kept access to {{restaurant}}.', {who, restaurant: place(restaurant)}) : tParts('{{who}} checked and kept access to the site.', {who})],
+  STRIPE_ACCOUNT_SET: [t('Stripe accounts of restaurants'), (who, {details, restaurant}) => details.stripeAccount
+    ? tParts('{{who}} set the Stripe account of {{restaurant}} to {{account}}.', {who, restaurant: place(restaurant), account: details.stripeAccount})
+    : tParts('{{who}} removed the Stripe account of {{restaurant}}.', {who, restaurant: place(restaurant)})],
   RETENTION: [t('Retention clean-ups'), (who, {details}) =>
     tParts('{{who}} started erasing the personal data of orders older than {{count}} months.', {who, count: details.months})],
 };

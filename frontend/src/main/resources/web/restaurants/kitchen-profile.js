@@ -72,7 +72,9 @@ export async function profileView({argument: id, leaving}) {
         return wanted && {...wanted, ...where.read()};
       },
       async save(wanted) {
-        const saved = await put(`${path}/profile`, wanted);
+        // A new address for replies needs a recent password, so an unchanged one is left out.
+        const saved = await put(`${path}/profile`, {...wanted, email: wanted.email === (profile.email ?? '') ? undefined : wanted.email});
+        profile.email = saved.email;
         where.show(saved);
         return [t('Saved.'), affected(saved)];
       },

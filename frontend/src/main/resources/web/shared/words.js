@@ -6,7 +6,7 @@ const WORDS = {
   CREDENTIALS_WRONG: t('Incorrect username or password. After 10 failed attempts, wait 15 minutes.'),
   TOO_MANY_ATTEMPTS: t('Too many failed login attempts. Wait 15 minutes, then check your username and password.'),
   LOGIN_REQUIRED: t('Log in first.'),
-  PASSWORD_REQUIRED: t('This needs your password. Nothing was changed.'),
+  PASSWORD_REQUIRED: t('This needs your password. Try again, and enter it.'),
   CODE_REQUIRED: t('This needs the code from your authenticator app.'),
   SECOND_FACTOR_REQUIRED: t('The owner requires a second factor of managers. Turn yours on under Account, then try again.'),
   SESSION_INVALID: t('Your session has expired. Log in again.'),

@@ -115,7 +115,7 @@ class RolesTest {
     List<List<Visit>> rows = new ArrayList<>();
 
     try (FakeReplicaPort port = new FakeReplicaPort()) {
-      furnish(port);
+      furnish(frontEnd, port);
       OkHttpClient http =
           frontEnd
               .uncheckedClient()
@@ -139,7 +139,7 @@ class RolesTest {
   }
 
   /** Creates what the contract's examples name. */
-  private void furnish(FakeReplicaPort port) {
+  static void furnish(RunningFrontEnd frontEnd, FakeReplicaPort port) {
     frontEnd.setClock(Rfc3339.toMillis("2026-11-21T18:00:00Z"));
     Scene.signUp(frontEnd);
     String annLee = "{\"name\":\"Ann Lee\",\"password\":\"correct horse\"}";

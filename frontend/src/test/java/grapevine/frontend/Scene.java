@@ -114,6 +114,7 @@ private boolean needsAddress;
     this.frontEnd = frontEnd;
     this.number = number;
     names.put("name", name());
+names.put("accountId", ANN);
   }
 
   /** Creates the accounts that take part in all scenes. */

@@ -62,18 +62,16 @@ public final class PrivilegedActionAuditor {
       ApiCallContext call, Hash128 callId, Operation operation) {
     for (AuditedAction.Kind kind : call.request().route().rules().auditKinds()) {
       if (kind.isWrittenByContract() && kind.level() <= call.level() && call.isMainUpdate(callId)) {
-        AuditedAction action =
-            AuditedAction.of(
-                kind, idInPath(call, "/v1/accounts/{accountId}"), idInPath(call, "/v1/restaurants/{restaurantId}"), null);
-        return Optional.of(DeclaredActions.withDetails(action, operation));
+        AuditedAction action = AuditedAction.of(kind, null, restaurantInPath(call), null);
+ return Optional.of(DeclaredActions.withDetails(action, operation));
       }
     }
     return Optional.empty();
   }
 
-  /** Null unless the route's path begins like this. */
-  private static String idInPath(ApiCallContext call, String start) {
-    return call.request().route().path().startsWith(start) ? call.request().capture(0) : null;
+  /** Null unless the route belongs to one restaurant. */
+  private static String restaurantInPath(ApiCallContext call) {
+    return call.request().route().path().startsWith("/v1/restaurants/{restaurantId}") ? call.request().capture(0) : null;
   }
 
   /**

@@ -1,4 +1,5 @@
 package grapevine.frontend.contract;
+import com.fasterxml.jackson.databind.JsonNode;
 
 import grapevine.frontend.http.ProblemCode;
 import java.util.ArrayList;
@@ -29,6 +30,18 @@ public record Operation(String method, String path, List<String> pattern, Part i
   /** Who may call it, by the contract's x-roles. */
   public List<String> roles() {
     return part().child("x-roles").words();
+  }
+
+  /** The value of one of its keys, such as x-audit. */
+  public JsonNode declared(String key) {
+    return part().child(key).node();
+  }
+
+  /** The names of a GET's query parameters, or of the fields of another request's body. */
+  public List<String> fields() {
+    return method.equals("GET")
+        ? List.copyOf(parameters("query").keySet())
+        : part().child("requestBody").child("content").child("application/json").child("schema").child("properties").names();
   }
 
   /** The parameters in this place: query, header or path. */

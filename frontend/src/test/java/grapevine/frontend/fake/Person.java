@@ -71,6 +71,11 @@ public final class Person {
     return withSessionOf(tryLogIn(name, password));
   }
 
+  /** The same session, after the person has entered the password again. */
+  public Person withPassword() {
+    return withSessionOf(put("/v1/sessions", "{'password':'" + FakeCluster.PASSWORD + "'}"));
+  }
+
   public Person withSessionOf(HttpAnswer loggedIn) {
     return new Person(
         frontEnd, "Authorization", "Bearer " + done(loggedIn).path("session").asText());

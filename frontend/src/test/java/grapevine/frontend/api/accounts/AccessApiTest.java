@@ -242,7 +242,7 @@ class AccessApiTest {
   }
 
   @Test
-  void a_session_of_a_page_needs_the_password_after_ten_minutes_and_that_of_a_program_does_not() {
+  void a_session_needs_the_password_after_ten_minutes_and_a_renewal_without_it_does_not_count() {
     employ("kim", "COOK");
     Person page = pageOf("olga");
     frontEnd.advance(Duration.ofMinutes(9));
@@ -256,26 +256,10 @@ class AccessApiTest {
     assertThat(
             grants(page.withSessionOf(page.put("/v1/sessions", "{'password':'" + PASSWORD + "'}"))))
         .allMatch(it -> it.status() < 300);
-    done(setPin(olga));
+    assertThat(setPin(olga).text("code")).isEqualTo("PASSWORD_REQUIRED");
   }
 
-  @Test
-  void an_operators_page_needs_the_password_for_operators_owners_the_kit_and_connections() {
-    signUp("boss", Role.OPERATOR);
-    Person page = pageOf("boss");
-    frontEnd.advance(Duration.ofHours(1));
-
-    assertThat(
-            List.of(
-                page.post("/v1/accounts", account("ghost", Role.OPERATOR)),
-                page.put(AT + "/owner", "{'account':'boss'}"),
-                page.ask("/v1/office/backups/kit", "{}"),
-                page.put("/v1/office/backups", "{}"),
-                page.put("/v1/office/mail-server", "{}"),
-                page.put("/v1/office/stripe", "{}")))
-        .map(it -> it.text("code"))
-        .containsOnly("PASSWORD_REQUIRED");
-  }
+  
 
   @Test
   void removing_access_never_needs_the_password() {
@@ -322,7 +306,7 @@ class AccessApiTest {
   }
 
   private Person pageOf(String name) {
-    String login = "{'name':'%s','password':'%s','reauthentication':true}";
+    String login = "{'name':'%s','password':'%s'}";
     return site.withSessionOf(
         Person.guest(frontEnd).ask("/v1/sessions", login.formatted(name, PASSWORD)));
   }

@@ -106,7 +106,59 @@ class AuditLogApiTest {
   }
 
   @Test
-  void refunds_and_corrections_are_recorded_without_their_reasons() {
+  void a_dismissal_and_a_new_password_are_recorded_once() {
+    Person kim = Person.account(frontEnd, "kim", Role.CUSTOMER);
+    HttpAnswer invited = owner.post("/v1/links", "{'purpose':'STAFF','restaurantId':'vine','job':'COOK'}");
+    done(kim.post("/v1/links/use", "{'secret':'" + invited.text("secret") + "'}"));
+    for (int tries = 0; tries < 2; tries++) {
+      done(owner.put("/v1/restaurants/vine/staff/kim", "{'job':'MANAGER'}"));
+    }
+    for (int tries = 0; tries < 2; tries++) {
+      done(owner.delete("/v1/restaurants/vine/staff/kim"));
+    }
+    done(owner.put("/v1/password", "{'oldPassword':'correct horse','password':'a better staple'}"));
+    HttpAnswer reset = operator.post("/v1/links", "{'purpose':'RESET','account':'kim'}");
+    done(guest.post("/v1/links/use", "{'secret':'" + reset.text("secret") + "','password':'another staple'}"));
+
+    assertThat(lines(""))
+        .containsExactly(
+            "kim PASSWORD_RESET",
+            "boss RESET_LINK kim",
+            "owner PASSWORD_CHANGED",
+            "owner STAFF_REMOVED kim",
+            "owner STAFF_JOB_SET kim {'job':'MANAGER'}",
+            "owner INVITATION {'job':'COOK','role':'CUSTOMER'}");
+  }
+
+  @Test
+  void a_stripe_account_changes_only_with_its_entry() {
+    String path = "/v1/restaurants/vine/stripe-account";
+String before = operator.get("/v1/restaurants/vine/payments").text("account");
+frontEnd.cluster().loseMajority();
+    assertThat(operator.put(path, "{'account':'acct_1Thief'}").refusal()).isEqualTo("503 NO_MAJORITY");
+    assertThat(operator.get("/v1/restaurants/vine/payments").text("account")).isEqualTo(before);
+    frontEnd.cluster().regainMajority();
+
+    for (int tries = 0; tries < 2; tries++) {
+      done(operator.put(path, "{'account':'acct_1Vine'}", "Idempotency-Key", "connect"));
+    }
+
+    assertThat(lines("")).containsExactly("boss STRIPE_ACCOUNT_SET {'stripeAccount':'acct_1Vine'}");
+    assertThat(page("").at("/items/0/restaurant/id").asText()).isEqualTo("vine");
+  }
+
+  @Test
+  void on_the_waiting_day_the_new_entries_wait_and_the_changes_do_not() {
+    frontEnd.cluster().isOnWaitingDay(Duration.ofHours(20));
+
+    done(operator.put("/v1/restaurants/vine/stripe-account", "{'account':'acct_1Vine'}"));
+    done(owner.put("/v1/pin", "{'pin':'402917'}"));
+
+    assertThat(lines("")).isEmpty();
+    assertThat(operator.get("/v1/record?kind=PIN_SET").text("code")).isEqualTo("UPGRADE_UNDER_WAY");
+  }
+
+  @Test void refunds_and_corrections_are_recorded_without_their_reasons() {
     String id = completed();
     String path = "/v1/orders/" + id;
     for (int tries = 0; tries < 2; tries++) {

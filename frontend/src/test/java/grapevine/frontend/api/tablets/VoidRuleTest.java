@@ -1,4 +1,5 @@
 package grapevine.frontend.api.tablets;
+import grapevine.frontend.fake.Person;
 
 import static grapevine.frontend.api.tablets.TwoTablets.by;
 import static grapevine.frontend.api.tablets.TwoTablets.waiting;
@@ -282,6 +283,7 @@ class VoidRuleTest {
     done(decide(0, decision));
 
     assertThat(booksOfBothDays()).containsExactly(600, closedTill, -600, nextTill);
+assertThat(Person.withCredential(frontEnd).ids("/v1/record?kind=SALE_VOIDED")).hasSize(1);
   }
 
   @Test

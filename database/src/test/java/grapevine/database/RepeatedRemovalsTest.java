@@ -1,27 +1,12 @@
 package grapevine.database;
-import grapevine.ordering.Answer;
-import grapevine.ordering.accounts.RestoreMark;
-import grapevine.ordering.mail.MailQuery;
-import grapevine.ordering.mail.MailReader;
-import grapevine.ordering.mail.Recipient;
-import grapevine.common.security.SecretBox;
-import grapevine.ordering.secondfactor.AccountNotice;
-import grapevine.ordering.secondfactor.EnrolSecondFactor;
-import grapevine.ordering.secondfactor.RemoveSecondFactor;
-import grapevine.ordering.accounts.SetSecondFactorRule;
-import grapevine.ordering.accounts.SecondFactor;
-import grapevine.ordering.connections.Connections;
-import grapevine.ordering.connections.MailServer;
-import grapevine.ordering.connections.SetMailServer;
-import grapevine.ordering.accounts.RevokeResetLinks;
-import grapevine.ordering.mail.MailTokensAndHashes;
-import grapevine.ordering.mail.ConfirmEmailAddress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
 import grapevine.common.migration.ReleasedLevel;
 import grapevine.common.release.FeatureLevel;
+import grapevine.common.security.SecretBox;
+import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
@@ -42,20 +27,36 @@ import grapevine.ordering.accounts.IssueLink;
 import grapevine.ordering.accounts.LogOutEverywhere;
 import grapevine.ordering.accounts.OneTimeLink;
 import grapevine.ordering.accounts.PasswordHash;
+import grapevine.ordering.accounts.RestoreMark;
+import grapevine.ordering.accounts.RevokeResetLinks;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.SecondFactor;
 import grapevine.ordering.accounts.SetRestaurantOwner;
+import grapevine.ordering.accounts.SetSecondFactorRule;
 import grapevine.ordering.accounts.SetStaffRole;
 import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.connections.BeginKeyChange;
+import grapevine.ordering.connections.Connections;
 import grapevine.ordering.connections.FinishKeyChange;
+import grapevine.ordering.connections.MailServer;
+import grapevine.ordering.connections.SetMailServer;
 import grapevine.ordering.erasure.ErasureList;
 import grapevine.ordering.erasure.ErasureScope;
+import grapevine.ordering.grants.AddressQuestion;
 import grapevine.ordering.grants.GrantsAccess;
 import grapevine.ordering.grants.Removal;
 import grapevine.ordering.limits.AddBlock;
 import grapevine.ordering.limits.Block;
 import grapevine.ordering.limits.BlockList;
+import grapevine.ordering.mail.ConfirmEmailAddress;
+import grapevine.ordering.mail.MailQuery;
+import grapevine.ordering.mail.MailReader;
+import grapevine.ordering.mail.MailTokensAndHashes;
+import grapevine.ordering.mail.Recipient;
+import grapevine.ordering.secondfactor.AccountNotice;
+import grapevine.ordering.secondfactor.EnrolSecondFactor;
+import grapevine.ordering.secondfactor.RemoveSecondFactor;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListCursor;
@@ -99,7 +100,8 @@ class RepeatedRemovalsTest {
           List.of(Block.keyOf("prankster")),
           List.of(),
           List.of());
-  private static final MailServer MAIL_SERVER = new MailServer("mail.invalid", 465, MailServer.Encryption.TLS, null, null);
+  private static final MailServer MAIL_SERVER =
+      new MailServer("mail.invalid", 465, MailServer.Encryption.TLS, null, null);
   private static final int RECENT_MAX = 50;
 
   @TempDir Path folder;
@@ -200,6 +202,12 @@ class RepeatedRemovalsTest {
             () -> force(new RevokeResetLinks("olga")),
             () -> "old".equals(recipient("olga").confirmed()));
       }
+      case ADDRESS_QUESTION ->
+          new Story(
+              () -> force(new LogOutEverywhere("olga", "next", null)),
+              () ->
+                  !read(state -> AddressQuestion.<CommittedState.Outdated>of("olga", state::fact))
+                      .stopsResets());
       case MAIL_SERVER -> {
         force(new SetMailServer(MAIL_SERVER));
         yield new Story(
@@ -240,7 +248,7 @@ class RepeatedRemovalsTest {
     ErasureList list = list();
 
     assertThat(restore(morning, list).staffWithoutPassword()).containsExactly("olga");
-    
+
     Path beforeReset = backUp();
     force(new ChangePassword("olga", HASH, 2, null));
     Path afterReset = backUp();
@@ -249,7 +257,6 @@ class RepeatedRemovalsTest {
     assertThat(restore(afterReset, list).staffWithoutPassword()).isEmpty();
     assertThat(account("olga").canLogIn()).isTrue();
     assertThat(restore(beforeReset, list).staffWithoutPassword()).containsExactly("olga");
-    
   }
 
   @Test
@@ -497,7 +504,9 @@ class RepeatedRemovalsTest {
   private RestoredAccess restore(Path backup, ErasureList list) throws IOException {
     shop.close();
     Path directory = Files.createDirectory(newPath());
-    ClusterRestore restored = ClusterRestore.prepare(backup, newPath(), list, state -> Optional.empty(), 0, "id" + ++names);
+    ClusterRestore restored =
+        ClusterRestore.prepare(
+            backup, newPath(), list, state -> Optional.empty(), 0, "id" + ++names);
     restored.plant(directory, Samples.ME);
     shop = new ErasingDatabase(directory, Samples.ME, RECENT_MAX);
     return restored.access();

@@ -147,7 +147,7 @@ operate();
             .put("/v1/tablet/report", "{'after':0,'through':0,'last':0,'sales':[]}"));
     done(owner.put("/v1/pin", "{'pin':'402917'}"));
     done(owner.get(at + "/tablets"));
-    owner = owner.withSessionOf(owner.logOutEverywhere());
+    done(Person.account(frontEnd, "lou", Role.CUSTOMER).logOutEverywhere());
     done(owner.get("/v1/access?restaurantId=" + shop.id()));
     done(
         owner.post(

@@ -1,13 +1,6 @@
 package grapevine.ordering.access;
-import grapevine.ordering.connections.SetMailServer;
-import grapevine.ordering.accounts.SetSecondFactorRule;
-import grapevine.ordering.accounts.SecondFactor;
-import org.jspecify.annotations.Nullable;
-import com.fasterxml.jackson.annotation.JsonInclude;
-import grapevine.ordering.mail.ConfirmEmailAddress;
-import grapevine.ordering.contacts.DroppedEmail;
-import grapevine.ordering.accounts.RestoreMark;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
@@ -17,32 +10,44 @@ import grapevine.ordering.accounts.AccountStorageSchema;
 import grapevine.ordering.accounts.ApproveCourier;
 import grapevine.ordering.accounts.DeleteAccount;
 import grapevine.ordering.accounts.ReplacedLogins;
+import grapevine.ordering.accounts.RestoreMark;
+import grapevine.ordering.accounts.SecondFactor;
 import grapevine.ordering.accounts.SetRestaurantOwner;
+import grapevine.ordering.accounts.SetSecondFactorRule;
 import grapevine.ordering.accounts.SetStaffRole;
 import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.Tablet;
+import grapevine.ordering.connections.SetMailServer;
+import grapevine.ordering.contacts.DroppedEmail;
 import grapevine.ordering.grants.AccessEntry;
 import grapevine.ordering.grants.AccessKind;
 import grapevine.ordering.grants.AccessRecorder;
+import grapevine.ordering.grants.AddressQuestion;
 import grapevine.ordering.grants.Ending;
 import grapevine.ordering.grants.Removal;
 import grapevine.ordering.limits.BlockList;
+import grapevine.ordering.mail.ConfirmEmailAddress;
 import grapevine.ordering.tablets.RemoveTablet;
 import grapevine.ordering.webhooks.SetWebhookState;
 import grapevine.ordering.webhooks.Webhook;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Forced update: takes away again the access that was removed after a backup, ends every login, and records the
- * restore as an {@link Ending} (R30). Only a restore makes it, before the cluster starts.
+ * Forced update: takes away again the access that was removed after a backup, ends every login, and
+ * records the restore as an {@link Ending} (R30). Only a restore makes it, before the cluster
+ * starts.
  *
  * @param removals in the order of their turns; empty if the backup lacks none
- * @param addresses the backup's email addresses of the accounts that have replaced theirs since; null in old data
+ * @param addresses the backup's email addresses of the accounts that have replaced theirs since;
+ *     null in old data
  * @param mark the {@link RestoreMark} of this restore; null in old data
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record RepeatRemovals(List<Removal> removals, @Nullable List<DroppedEmail> addresses, @Nullable String mark) implements ForcedOperation {
+public record RepeatRemovals(
+    List<Removal> removals, @Nullable List<DroppedEmail> addresses, @Nullable String mark)
+    implements ForcedOperation {
   public static final OperationType TYPE =
       new OperationType("repeat-removals", RepeatRemovals.class);
 
@@ -51,7 +56,7 @@ public record RepeatRemovals(List<Removal> removals, @Nullable List<DroppedEmail
   public RepeatRemovals {
     removals = Bounds.list("removals", removals, REMOVALS_MAX);
     addresses = addresses == null ? null : Bounds.list("addresses", addresses, REMOVALS_MAX);
- Bounds.optional("mark", mark, Bounds.ID_CHARS);
+    Bounds.optional("mark", mark, Bounds.ID_CHARS);
   }
 
   @Override
@@ -86,8 +91,9 @@ public record RepeatRemovals(List<Removal> removals, @Nullable List<DroppedEmail
       case COURIER_APPROVAL -> new ApproveCourier(id, false).decide(state);
       case CLUSTER_KEY -> revokeKit(state);
       case CUSTOMER_BLOCK -> BlockList.repeat(removal, state);
+      case ADDRESS_QUESTION -> AddressQuestion.repeat(removal, state);
       case EMAIL_ADDRESS -> ConfirmEmailAddress.undo(id, state);
- case MAIL_SERVER -> new SetMailServer(null).decide(state);
+      case MAIL_SERVER -> new SetMailServer(null).decide(state);
       case SECOND_FACTOR -> SecondFactor.repeat(removal, state);
       case SECOND_FACTOR_RULE ->
           new SetSecondFactorRule(id, Boolean.parseBoolean(removal.remains())).decide(state);

@@ -67,7 +67,13 @@ public record RestoredAccess(
     List<String> staff =
         locked.stream().filter(RestoredAccess::isAtWork).map(Account::name).sorted().toList();
     return new RestoredAccess(
-        named, staff, locked.size() - staff.size(), withoutSecondFactor, ownerless, hasDeletedOperator, isListComplete);
+        named,
+        staff,
+        locked.size() - staff.size(),
+        withoutSecondFactor,
+        ownerless,
+        hasDeletedOperator,
+        isListComplete);
   }
 
   /** One line for each kind of removal that was repeated, below a heading. */
@@ -99,7 +105,10 @@ public record RestoredAccess(
    * @param factorCommand gives the command that resets the second factor of such an account
    * @param operatorCommand the command that prints an invitation for an operator
    */
-  public List<String> recoveryLines(UnaryOperator<String> resetCommand, UnaryOperator<String> factorCommand, String operatorCommand) {
+  public List<String> recoveryLines(
+      UnaryOperator<String> resetCommand,
+      UnaryOperator<String> factorCommand,
+      String operatorCommand) {
     List<String> lines = new ArrayList<>();
     if (!staffWithoutPassword.isEmpty()) {
       lines.add(
@@ -164,8 +173,10 @@ public record RestoredAccess(
       case COURIER_APPROVAL -> "approvals of couriers";
       case CLUSTER_KEY -> "revoked kits, with the tablets and PINs of their time";
       case CUSTOMER_BLOCK -> "blocks of customers that were made or lifted";
+      case ADDRESS_QUESTION -> "questions about email addresses that were asked or answered";
       case EMAIL_ADDRESS -> "replaced or removed email addresses, which people must enter again";
- case MAIL_SERVER -> "replaced or removed mail servers (no email goes out until you connect one in the office)";
+      case MAIL_SERVER ->
+          "replaced or removed mail servers (no email goes out until you connect one in the office)";
       case SECOND_FACTOR -> "second factors that were set up, replaced or removed";
       case SECOND_FACTOR_RULE -> "changes of whether managers need a second factor";
     };

@@ -1,7 +1,7 @@
 package grapevine.ordering.grants;
-import grapevine.common.release.FeatureLevel;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedStorageSchema;
 import java.util.Objects;
@@ -56,13 +56,19 @@ public record Removal(
     /** An account's way to log in before its second factor changed. A new factor can remain. */
     SECOND_FACTOR,
     /** A restaurant's earlier choice whether managers need a second factor. The new one remains. */
-    SECOND_FACTOR_RULE;
+    SECOND_FACTOR_RULE,
+    /**
+     * Whether an account's address gets reset links. The reason that stops them remains, until it
+     * is kept.
+     */
+    ADDRESS_QUESTION;
 
     /** The feature level from which a shop lists removals of this kind. */
     public int level() {
       return switch (this) {
         case EMAIL_ADDRESS, MAIL_SERVER -> FeatureLevel.LISTED_MAIL_REMOVALS;
         case SECOND_FACTOR, SECOND_FACTOR_RULE -> FeatureLevel.SECOND_FACTOR;
+        case ADDRESS_QUESTION -> FeatureLevel.ADDRESS_QUESTIONS;
         default -> FeatureLevel.FLOOR;
       };
     }

@@ -44,7 +44,6 @@ public record AnswerAddressQuestion(
       return new ForcedResult.AccessEnded();
     }
     AddressQuestion.NONE.store(accountId, state);
-    if (!keepsConfirmed) { state.keep(MailStorageSchema.confirmedKey(accountId), new MailStorageSchema.ConfirmedAddress("", grapevine.ordering.ErasedValues.audienceOf(accountId))); }
-return ForcedResult.DONE;
+    return keepsConfirmed ? ForcedResult.DONE : ConfirmEmailAddress.undo(accountId, state);
   }
 }

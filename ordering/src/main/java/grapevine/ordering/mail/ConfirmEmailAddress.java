@@ -42,7 +42,7 @@ public record ConfirmEmailAddress(String personId, MailTokensAndHashes.Hashes ha
     return new SetMailOptOut(hashes.mailbox(), false).decide(state);
   }
 
-  /** For a restore: the account's address is no longer confirmed, so it gets no reset link. */
+  /** The account's address is no longer confirmed, so it gets no reset link. */
   public static ForcedResult undo(String accountId, ForcedState state) {
     String key = MailStorageSchema.confirmedKey(accountId);
     if (AccountStorageSchema.<RuntimeException>living(state::find, accountId).isPresent()) {

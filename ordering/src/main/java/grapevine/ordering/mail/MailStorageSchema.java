@@ -22,7 +22,10 @@ public final class MailStorageSchema {
 
   private MailStorageSchema() {}
 
-  /** The address that a person has confirmed last, as in {@link MailTokensAndHashes.Hashes}. It is empty if a restore has removed it. */
+  /**
+   * The address that a person has confirmed last, as in {@link MailTokensAndHashes.Hashes}. It is
+   * empty if that confirmation was undone.
+   */
   record ConfirmedAddress(String address, String audience) {}
 
   /**

@@ -1,5 +1,4 @@
 package grapevine.browser;
-import org.openqa.selenium.Keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
 
 /**
  * Tests push notifications, from turning them on to showing one. The browser subscribes at the
@@ -123,14 +123,14 @@ class PushPageTest {
     assertThat(service.messageAt("/kitchen2").path("title").asText()).startsWith("New order");
 
     browser.visit(home + "/kitchen#/account");
-browser.click("#log-out-everywhere");
-browser.type("#everywhere-password", Workers.PASSWORD, Keys.ENTER);
-browser.awaitText("dialog", "You have been logged out on all other devices.");
-browser.click("dialog [data-do=close]");
-owner = Workers.session(home, "Olga");
-await().until(() -> subscriptions(owner), now -> now.size() == 1);
+    browser.click("#log-out-everywhere");
+    browser.type("#everywhere-password", Workers.PASSWORD, Keys.ENTER);
+    browser.awaitText("dialog", "You have been logged out on all other devices.");
+    browser.click("dialog [data-do=close]");
+    owner = Workers.session(home, "Olga");
+    await().until(() -> subscriptions(owner), now -> now.size() == 1);
 
-browser.click("//button[.='Log out']");
+    browser.click("//button[.='Log out']");
     browser.awaitTrue("!localStorage['/kitchen'] && !localStorage['grapevine.push']");
     assertThat(subscriptions(owner)).isEmpty();
     assertThat(browser.complaints()).isEmpty();

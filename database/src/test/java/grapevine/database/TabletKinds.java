@@ -1,5 +1,4 @@
 package grapevine.database;
-import grapevine.ordering.mail.AnswerAddressQuestion;
 
 import grapevine.ordering.Operation;
 import grapevine.ordering.access.GrantAccess;
@@ -10,6 +9,7 @@ import grapevine.ordering.accounts.LogOutEverywhere;
 import grapevine.ordering.grants.AccessEntry;
 import grapevine.ordering.grants.AccessKind;
 import grapevine.ordering.grants.Removal;
+import grapevine.ordering.mail.AnswerAddressQuestion;
 import grapevine.ordering.marketplace.MarketplaceTerms;
 import grapevine.ordering.marketplace.MarketplaceTerms.Party;
 import grapevine.ordering.marketplace.SetMarketplaceTerms;
@@ -58,14 +58,21 @@ final class TabletKinds {
     all.put(
         LogOutEverywhere.class,
         (some, call) -> new LogOutEverywhere(some.pick(Universe.ACCOUNTS), "s-1", null));
-    all.put(AnswerAddressQuestion.class, (some, call) -> new AnswerAddressQuestion(some.pick(Universe.ACCOUNTS), "s-1", null, some.below(2) == 0));
-all.put(RemoveTablet.class, (some, call) -> new RemoveTablet(some.pick(TABLETS), restaurant(some)));
+    all.put(
+        AnswerAddressQuestion.class,
+        (some, call) ->
+            new AnswerAddressQuestion(
+                some.pick(Universe.ACCOUNTS), "s-1", null, some.below(2) == 0));
+    all.put(
+        RemoveTablet.class, (some, call) -> new RemoveTablet(some.pick(TABLETS), restaurant(some)));
     all.put(
         RepeatRemovals.class,
         (some, call) ->
             new RepeatRemovals(
                 List.of(
-                    Removal.of(Removal.Kind.TABLET, some.pick(TABLETS), restaurant(some), null)), null, null));
+                    Removal.of(Removal.Kind.TABLET, some.pick(TABLETS), restaurant(some), null)),
+                null,
+                null));
     all.put(
         RecordLogPosition.class,
         (some, call) ->

@@ -1,7 +1,5 @@
 package grapevine.frontend;
 
-import grapevine.frontend.fake.Phone;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
@@ -16,6 +14,7 @@ import grapevine.frontend.fake.FakeReplicaPort;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.OnlinePayments;
 import grapevine.frontend.fake.Person;
+import grapevine.frontend.fake.Phone;
 import grapevine.frontend.fake.Pictures;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Shop;
@@ -77,8 +76,8 @@ class EveryOperationTest {
     shareOptions();
     mail();
     useSecondFactor();
-forget();
-operate();
+    forget();
+    operate();
 
     TreeSet<String> never = new TreeSet<>();
     for (Operation operation : Contract.shipped().operations()) {
@@ -127,7 +126,8 @@ operate();
   }
 
   private void useSecondFactor() {
-    Person person = Phone.enrol(frontEnd, Person.account(frontEnd, "guarded", Role.OPERATOR)).owner();
+    Person person =
+        Phone.enrol(frontEnd, Person.account(frontEnd, "guarded", Role.OPERATOR)).owner();
     done(person.get("/v1/second-factor"));
     done(person.post("/v1/second-factor/recovery-codes", ""));
     done(person.put(RESTAURANT + "/second-factor", "{'requiredOfManagers':false}"));

@@ -107,14 +107,14 @@ final class Scene {
   /** Whether the request ends the sessions of its account, so that it needs a twin. */
   private boolean needsTwin;
 
-/** Whether the caller must have the email address that the request names. */
-private boolean needsAddress;
+  /** Whether the caller must have the email address that the request names. */
+  private boolean needsAddress;
 
   Scene(RunningFrontEnd frontEnd, int number) {
     this.frontEnd = frontEnd;
     this.number = number;
     names.put("name", name());
-names.put("accountId", ANN);
+    names.put("accountId", ANN);
   }
 
   /** Creates the accounts that take part in all scenes. */
@@ -159,7 +159,7 @@ names.put("accountId", ANN);
   void prepare(Sample sample, boolean isRefused) {
     String path = sample.operation().path();
     needsTwin = List.of("/v1/password", "/v1/sessions/others").contains(path);
-needsAddress = path.equals("/v1/email/kept");
+    needsAddress = path.equals("/v1/email/kept");
     if (path.endsWith("/approval") || path.endsWith("/staff/{name}")) {
       names.put("name", "courier" + number);
       frontEnd.bearer("courier" + number, Role.COURIER);
@@ -442,15 +442,22 @@ needsAddress = path.equals("/v1/email/kept");
       signUp(frontEnd, account, customerId);
     }
     giveAddress(account);
-return SESSIONS.sign(session(needsTwin ? customerId : account,
+    return SESSIONS.sign(
+        session(
+            needsTwin ? customerId : account,
             ACCOUNTS.get(account),
             customerId,
             SessionSigner.LIFETIME_MILLIS));
   }
 
-  private void giveAddress(String accountId) { if (needsAddress) { frontEnd.cluster().make(new SetEmail(accountId, "ann@example.org", null, 1)); } }
+  private void giveAddress(String accountId) {
+    if (needsAddress) {
+      frontEnd.cluster().make(new SetEmail(accountId, "ann@example.org", null, 1));
+    }
+  }
 
-private String signedUp(Session session) { giveAddress(session.accountId());
+  private String signedUp(Session session) {
+    giveAddress(session.accountId());
     frontEnd.cluster().signUp(session);
     return SESSIONS.sign(session);
   }

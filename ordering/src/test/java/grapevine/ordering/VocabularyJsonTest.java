@@ -1,14 +1,4 @@
 package grapevine.ordering;
-import grapevine.ordering.mail.AnswerAddressQuestion;
-
-import grapevine.ordering.secondfactor.AccountNotice;
-import grapevine.ordering.secondfactor.CountWrongCode;
-import grapevine.ordering.secondfactor.EnrolSecondFactor;
-import grapevine.ordering.secondfactor.RemoveSecondFactor;
-import grapevine.ordering.secondfactor.ReplaceRecoveryCodes;
-import grapevine.ordering.accounts.SecondFactor;
-import grapevine.ordering.accounts.SetSecondFactorRule;
-import grapevine.ordering.secondfactor.UseCode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,6 +19,8 @@ import grapevine.ordering.accounts.LogOutEverywhere;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.RegisterName;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.SecondFactor;
+import grapevine.ordering.accounts.SetSecondFactorRule;
 import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.audit.AuditedOperation;
@@ -71,6 +63,7 @@ import grapevine.ordering.erasure.RequestRetentionErasure;
 import grapevine.ordering.grants.AccessEntry;
 import grapevine.ordering.grants.AccessKind;
 import grapevine.ordering.grants.Removal;
+import grapevine.ordering.mail.AnswerAddressQuestion;
 import grapevine.ordering.mail.CheckMailRateLimit;
 import grapevine.ordering.mail.ConfirmEmailAddress;
 import grapevine.ordering.mail.HashedRecipient;
@@ -159,6 +152,12 @@ import grapevine.ordering.restaurants.RestaurantSort;
 import grapevine.ordering.restaurants.SetCatalogue;
 import grapevine.ordering.restaurants.SetStock;
 import grapevine.ordering.reviews.AnswerReview;
+import grapevine.ordering.secondfactor.AccountNotice;
+import grapevine.ordering.secondfactor.CountWrongCode;
+import grapevine.ordering.secondfactor.EnrolSecondFactor;
+import grapevine.ordering.secondfactor.RemoveSecondFactor;
+import grapevine.ordering.secondfactor.ReplaceRecoveryCodes;
+import grapevine.ordering.secondfactor.UseCode;
 import grapevine.ordering.tablets.PairTablet;
 import grapevine.ordering.takings.CashUp;
 import grapevine.ordering.takings.CashUpDay;
@@ -221,9 +220,15 @@ class VocabularyJsonTest {
     SecondFactor factor = new SecondFactor(new SecretBox.Sealed("c", "s"), List.of(HASH), 5);
     Map.<Operation, String>of(
             new EnrolSecondFactor("a", factor, 1, notice),
-            "{'op':'enrol-second-factor','accountId':'a','factor':{'secret':{'clusterId':'c','text':'s'},'recoveryCodes':[" + hash + "],'enrolledAtMillis':5},'passwordTurn':1" + end,
+            "{'op':'enrol-second-factor','accountId':'a','factor':{'secret':{'clusterId':'c','text':'s'},'recoveryCodes':["
+                + hash
+                + "],'enrolledAtMillis':5},'passwordTurn':1"
+                + end,
             new ReplaceRecoveryCodes("a", List.of(HASH), 1, notice),
-            "{'op':'replace-recovery-codes','accountId':'a','hashes':[" + hash + "],'passwordTurn':1" + end,
+            "{'op':'replace-recovery-codes','accountId':'a','hashes':["
+                + hash
+                + "],'passwordTurn':1"
+                + end,
             new RemoveSecondFactor("a", true, notice),
             "{'op':'remove-second-factor','accountId':'a','reset':true" + end,
             new SetSecondFactorRule("r", true),
@@ -232,7 +237,9 @@ class VocabularyJsonTest {
             "{'op':'use-code','request':" + hash + ",'atMillis':5}",
             new CountWrongCode(5),
             "{'op':'count-wrong-code','atMillis':5}")
-        .forEach((operation, json) -> assertReadsBack(operation, Operation.class, json.replace('\'', '"')));
+        .forEach(
+            (operation, json) ->
+                assertReadsBack(operation, Operation.class, json.replace('\'', '"')));
   }
 
   @Test
@@ -259,7 +266,8 @@ class VocabularyJsonTest {
         {"op":"answer-address-question","accountId":"a","sessionId":"s","passwordTurn":1,\
         "keepsConfirmed":true}\
         """);
-    assertReadsBack(new LogOutEverywhere("a", "s", null),
+    assertReadsBack(
+        new LogOutEverywhere("a", "s", null),
         Operation.class,
         """
         {"op":"log-out-everywhere","accountId":"a","keptSession":"s"}\
@@ -593,7 +601,7 @@ class VocabularyJsonTest {
             new RecordDiscrepancy(
                 "r", TillLog.Kind.VOID_OF_CLOSED_DAY, PAID, 1, "a", null, 5, null, 5),
             new RemoveOrderItems(PAID, List.of(), null, 5).with(tap, 5),
- new SettleDiscrepancy("r", null, VoidDecision.VOIDED, "m", 5));
+            new SettleDiscrepancy("r", null, VoidDecision.VOIDED, "m", 5));
     for (Operation operation : all) {
       assertThat(Json.read(Json.bytes(operation), Operation.class)).isEqualTo(operation);
     }

@@ -1,5 +1,4 @@
 package grapevine.serve;
-import java.util.Map;
 
 import static grapevine.serve.Caller.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.NullMarked;
@@ -175,9 +175,14 @@ final class AccessScene {
     subscribe(boss, "witness");
   }
 
-  /** The items of the restaurant's list of access, and of the site's. Only the manager is asked about the address. */
-List<JsonNode> listed(AccessKind kind) throws Exception {
-if (kind == AccessKind.EMAIL_ADDRESS) { return questionAboutAddress(); }
+  /**
+   * The items of the restaurant's list of access, and of the site's. Only the manager is asked
+   * about the address.
+   */
+  List<JsonNode> listed(AccessKind kind) throws Exception {
+    if (kind == AccessKind.EMAIL_ADDRESS) {
+      return questionAboutAddress();
+    }
     List<JsonNode> items = new ArrayList<>();
     boss.done("GET /v1/access?restaurantId=" + restaurantId, "").path("items").forEach(items::add);
     boss.done("GET /v1/access", "").path("items").forEach(items::add);
@@ -185,18 +190,30 @@ if (kind == AccessKind.EMAIL_ADDRESS) { return questionAboutAddress(); }
   }
 
   private List<JsonNode> questionAboutAddress() throws Exception {
-String login = "{'name':'%s','password':'%s'}";
-if (!stranger.may("POST /v1/sessions", login, name("manager"), managerPassword)) { return List.of(); }
-String reason = Caller.loggedIn(shop, name("manager"), managerPassword).done("GET /v1/email", "").path("reasonToCheck").asText();
-Map<String, Object> item = Map.of("kind", AccessKind.EMAIL_ADDRESS, "reasonsToCheck", reason.isEmpty() ? List.of() : List.of(reason));
-return List.of(Json.read(Json.text(item), JsonNode.class));
-}
+    String login = "{'name':'%s','password':'%s'}";
+    if (!stranger.may("POST /v1/sessions", login, name("manager"), managerPassword)) {
+      return List.of();
+    }
+    String reason =
+        Caller.loggedIn(shop, name("manager"), managerPassword)
+            .done("GET /v1/email", "")
+            .path("reasonToCheck")
+            .asText();
+    Map<String, Object> item =
+        Map.of(
+            "kind",
+            AccessKind.EMAIL_ADDRESS,
+            "reasonsToCheck",
+            reason.isEmpty() ? List.of() : List.of(reason));
+    return List.of(Json.read(Json.text(item), JsonNode.class));
+  }
 
-void keep(AccessKind kind, String id) throws Exception {
-if (kind == AccessKind.EMAIL_ADDRESS) {
-Caller.loggedIn(shop, name("manager"), managerPassword).done("POST /v1/email/kept", "{'email':'%s'}", email("manager"));
-return;
-}
+  void keep(AccessKind kind, String id) throws Exception {
+    if (kind == AccessKind.EMAIL_ADDRESS) {
+      Caller.loggedIn(shop, name("manager"), managerPassword)
+          .done("POST /v1/email/kept", "{'email':'%s'}", email("manager"));
+      return;
+    }
     String where = kind == AccessKind.OPERATOR ? "" : "'restaurantId':'" + restaurantId + "',";
     boss.done(
         "POST /v1/access/kept", "{" + where + "'entries':[{'kind':'%s','id':'%s'}]}", kind, id);

@@ -33,12 +33,10 @@ import java.util.function.Supplier;
 public final class ClusterEndpointWrapper {
   private static final Duration PAGE_PATIENCE = Duration.ofSeconds(2);
 
-  
-
   private final FrontEndLoop loop;
   private final Authenticator authenticator;
   private final SessionChecks sessions;
-private final OperatorPermissions operators;
+  private final OperatorPermissions operators;
   private final CausalTokens tokens;
   private final AdmissionControl admission;
   private final WatchedOrders watched;
@@ -48,14 +46,16 @@ private final OperatorPermissions operators;
   public ClusterEndpointWrapper(
       FrontEndLoop loop,
       Authenticator authenticator,
-      SessionChecks sessions, OperatorPermissions operators, CausalTokens tokens,
+      SessionChecks sessions,
+      OperatorPermissions operators,
+      CausalTokens tokens,
       AdmissionControl admission,
       WatchedOrders watched,
       boolean isPlayground) {
     this.loop = loop;
     this.authenticator = authenticator;
     this.sessions = sessions;
-this.operators = operators;
+    this.operators = operators;
     this.tokens = tokens;
     this.admission = admission;
     this.watched = watched;
@@ -145,7 +145,8 @@ this.operators = operators;
 
   private Endpoint lastWrite(
       Function<ApiRequest, IdempotencyKey> keyOf,
-      Function<ApiCallContext, CompletableFuture<Optional<Reply>>> retry, Work work) {
+      Function<ApiCallContext, CompletableFuture<Optional<Reply>>> retry,
+      Work work) {
     return request -> {
       IdempotencyKey key = keyOf.apply(request);
       return run(
@@ -299,7 +300,7 @@ this.operators = operators;
             .thenCompose(
                 viewer -> {
                   CallerPermissions.requireForTablets(call);
-RecentPassword.require(call, session.get(), operators);
+                  RecentPassword.require(call, session.get(), operators);
                   return work.on(call.admit(viewer));
                 });
   }

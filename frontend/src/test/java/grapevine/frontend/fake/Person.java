@@ -82,9 +82,11 @@ public final class Person {
   }
 
   /** Ends this person's session too. The answer has the new one. */
-public HttpAnswer logOutEverywhere() { return post("/v1/sessions/others", "{'password':'" + FakeCluster.PASSWORD + "'}"); }
+  public HttpAnswer logOutEverywhere() {
+    return post("/v1/sessions/others", "{'password':'" + FakeCluster.PASSWORD + "'}");
+  }
 
-public HttpAnswer get(String path) {
+  public HttpAnswer get(String path) {
     return frontEnd.get(path, headers());
   }
 

@@ -11,7 +11,8 @@ import java.util.TreeMap;
  *
  * @param passwordTurn how often the password has changed, or the account has logged out everywhere.
  *     Sessions of earlier turns have ended
- * @param keptSession the session that the last change has opened; null after a reset. In old data it is the session that made the change, which goes on
+ * @param keptSession the session that the last change has opened; null after a reset. In old data
+ *     it is the session that made the change, which goes on
  * @param jobs by restaurant
  * @param addressTurn how often the email address has changed; null, and then not written, for 0.
  *     Reset links of earlier turns have ended
@@ -23,7 +24,7 @@ public record AccountGrants(
     CourierApproval approval,
     SortedMap<String, StaffRole> jobs,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer addressTurn,
- @JsonInclude(JsonInclude.Include.NON_NULL) SecondFactor secondFactor) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) SecondFactor secondFactor) {
 
   static final AccountGrants FIRST =
       new AccountGrants(0, null, CourierApproval.APPROVED, new TreeMap<>(), null, null);
@@ -42,7 +43,8 @@ public record AccountGrants(
   AccountGrants with(String restaurantId, StaffRole job) {
     SortedMap<String, StaffRole> changed = new TreeMap<>(jobs);
     changed.compute(restaurantId, (id, before) -> job);
-    return new AccountGrants(passwordTurn, keptSession, approval, changed, addressTurn, secondFactor);
+    return new AccountGrants(
+        passwordTurn, keptSession, approval, changed, addressTurn, secondFactor);
   }
 
   AccountGrants withNextPasswordTurn(String session) {

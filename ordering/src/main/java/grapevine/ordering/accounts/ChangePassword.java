@@ -1,11 +1,11 @@
 package grapevine.ordering.accounts;
-import grapevine.ordering.grants.AddressQuestion;
 
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.grants.AccessRecorder;
+import grapevine.ordering.grants.AddressQuestion;
 import grapevine.ordering.grants.Ending;
 import grapevine.ordering.grants.Removal;
 import java.util.Optional;
@@ -44,6 +44,6 @@ public record ChangePassword(
     access.recordRemoval(
         Removal.of(Removal.Kind.PASSWORD, accountId, null, keptSession).withPasswordTurn(turn + 1));
     AddressQuestion.after(Ending.NEW_PASSWORD).store(accountId, state);
-return ForcedResult.DONE;
+    return ForcedResult.DONE;
   }
 }

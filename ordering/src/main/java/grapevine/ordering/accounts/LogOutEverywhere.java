@@ -1,5 +1,4 @@
 package grapevine.ordering.accounts;
-import grapevine.ordering.grants.AddressQuestion;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Bounds;
@@ -8,6 +7,7 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.accounts.AccountStorageSchema.AccountFact;
 import grapevine.ordering.grants.AccessRecorder;
+import grapevine.ordering.grants.AddressQuestion;
 import grapevine.ordering.grants.Ending;
 import grapevine.ordering.grants.Removal;
 import java.util.Optional;
@@ -46,6 +46,6 @@ public record LogOutEverywhere(String accountId, String keptSession, @Nullable I
         Removal.of(Removal.Kind.SESSIONS, accountId, null, keptSession)
             .withPasswordTurn(next.passwordTurn()));
     AddressQuestion.after(Ending.LOGOUT_EVERYWHERE).store(accountId, state);
-return ForcedResult.DONE;
+    return ForcedResult.DONE;
   }
 }

@@ -1,5 +1,4 @@
 package grapevine.ordering.accounts;
-import grapevine.ordering.grants.AddressQuestion;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Bounds;
@@ -9,6 +8,7 @@ import grapevine.ordering.ForcedState;
 import grapevine.ordering.grants.AccessEntry;
 import grapevine.ordering.grants.AccessKind;
 import grapevine.ordering.grants.AccessRecorder;
+import grapevine.ordering.grants.AddressQuestion;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -82,9 +82,13 @@ public record RedeemLink(
 
   private ForcedResult use(OneTimeLink link, ForcedState state) {
     if (passwordHash != null) {
-      ForcedResult changed = new ChangePassword(link.accountId(), passwordHash, link.passwordTurn(), null).decide(state);
-if (changed instanceof ForcedResult.Done) { AddressQuestion.afterReset(linkId, link.accountId(), state); }
-return changed;
+      ForcedResult changed =
+          new ChangePassword(link.accountId(), passwordHash, link.passwordTurn(), null)
+              .decide(state);
+      if (changed instanceof ForcedResult.Done) {
+        AddressQuestion.afterReset(linkId, link.accountId(), state);
+      }
+      return changed;
     }
     if (newAccount == null) {
       return grant(link, accountId, state);

@@ -12,11 +12,13 @@ import java.util.List;
  * cells are in the order of {@link Ending}. What serves only a person ends at once. What the shop
  * needs keeps working, and the owner is asked about it.
  *
- * <p>{@link AccessHistory} applies the rows from PIN to WEBHOOK, and RECOVERY_CODE. The others follow from signatures
- * and roles. {@code AccessTableTest} holds a real server to all of them.
+ * <p>{@link AccessHistory} applies the rows from PIN to WEBHOOK, and RECOVERY_CODE. The others
+ * follow from signatures and roles. {@code AccessTableTest} holds a real server to all of them.
  */
 public enum AccessKind {
-  /** A login. Its signature, the account's password turn and the restore's mark enforce this row. */
+  /**
+   * A login. Its signature, the account's password turn and the restore's mark enforce this row.
+   */
   SESSION(ENDS, ENDS, STAYS, ENDS, STAYS, ENDS, ENDS),
   /** A device that has logged in before. It only has its own count of wrong passwords. */
   KNOWN_DEVICE(ENDS, ENDS, STAYS, ENDS, STAYS, STAYS, ENDS),
@@ -42,7 +44,10 @@ public enum AccessKind {
   ORDER_LINK(STAYS, STAYS, STAYS, STAYS, STAYS, STAYS, FADES),
   /** The link that confirms an email address. */
   CONFIRMATION_LINK(STAYS, STAYS, STAYS, ENDS, STAYS, STAYS, ENDS),
-  /** An account's confirmed address, which gets the links that reset its password. Its {@link AddressQuestion} is put to the person, and not to an owner. */
+  /**
+   * An account's confirmed address, which gets the links that reset its password. Its {@link
+   * AddressQuestion} is put to the person, and not to an owner.
+   */
   EMAIL_ADDRESS(ASKS, ASKS, STAYS, ENDS, STAYS, STAYS, STAYS),
   /** The secret that an account shares with an authenticator app. */
   SECOND_FACTOR(STAYS, STAYS, STAYS, ENDS, STAYS, STAYS, STAYS),
@@ -68,9 +73,11 @@ public enum AccessKind {
   }
 
   /** Whether any ending asks about it. */
-public boolean canBeQuestioned() { return outcomes.contains(ASKS); }
+  public boolean canBeQuestioned() {
+    return outcomes.contains(ASKS);
+  }
 
-// The cells are in the order of the endings.
+  // The cells are in the order of the endings.
   @SuppressWarnings("EnumOrdinal")
   public Outcome after(Ending ending) {
     return outcomes.get(ending.ordinal());

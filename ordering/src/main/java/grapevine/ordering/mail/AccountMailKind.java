@@ -1,7 +1,5 @@
 package grapevine.ordering.mail;
 
-import org.jspecify.annotations.Nullable;
-
 import grapevine.common.Hash128;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.notifications.Notification;
@@ -9,6 +7,7 @@ import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Task;
 import java.util.Arrays;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The kinds of email that concern an account and not an order. The constants' names are stored on
@@ -18,9 +17,9 @@ public enum AccountMailKind {
   CONFIRM,
   RESET,
   /** In place of a reset link, for an address that is in question. */
-RESET_STOPPED,
-TEST,
-SECOND_FACTOR_ENROLLED,
+  RESET_STOPPED,
+  TEST,
+  SECOND_FACTOR_ENROLLED,
   SECOND_FACTOR_REPLACED,
   SECOND_FACTOR_REMOVED,
   SECOND_FACTOR_RESET,

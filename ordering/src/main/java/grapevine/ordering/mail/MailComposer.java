@@ -159,12 +159,42 @@ record MailComposer(
                       "If you did not ask to reset your password, ignore this email. Your password will not change.")),
               null,
               null);
-      case SECOND_FACTOR_ENROLLED -> warning(site, translator.text("Your account has a second factor"), translator.text("Your account \"{{account}}\" at {{site}} now needs a code from an authenticator app as well as its password.", account(site)));
-case SECOND_FACTOR_REPLACED -> warning(site, translator.text("Your second factor was replaced"), translator.text("Your account \"{{account}}\" at {{site}} now takes its codes from another authenticator app. The old codes no longer work.", account(site)));
-case SECOND_FACTOR_REMOVED -> warning(site, translator.text("Your second factor was removed"), translator.text("Your account \"{{account}}\" at {{site}} no longer needs a code. Its password is enough to log in.", account(site)));
-case SECOND_FACTOR_RESET -> warning(site, translator.text("Your second factor was reset"), translator.text("An operator has reset the second factor of your account \"{{account}}\" at {{site}}. Log in with your password, and set up a new one.", account(site)));
-case RECOVERY_CODES_REPLACED -> warning(site, translator.text("You have new recovery codes"), translator.text("Your account \"{{account}}\" at {{site}} has new recovery codes. The old ones no longer work.", account(site)));
-case RESET_STOPPED ->
+      case SECOND_FACTOR_ENROLLED ->
+          warning(
+              site,
+              translator.text("Your account has a second factor"),
+              translator.text(
+                  "Your account \"{{account}}\" at {{site}} now needs a code from an authenticator app as well as its password.",
+                  account(site)));
+      case SECOND_FACTOR_REPLACED ->
+          warning(
+              site,
+              translator.text("Your second factor was replaced"),
+              translator.text(
+                  "Your account \"{{account}}\" at {{site}} now takes its codes from another authenticator app. The old codes no longer work.",
+                  account(site)));
+      case SECOND_FACTOR_REMOVED ->
+          warning(
+              site,
+              translator.text("Your second factor was removed"),
+              translator.text(
+                  "Your account \"{{account}}\" at {{site}} no longer needs a code. Its password is enough to log in.",
+                  account(site)));
+      case SECOND_FACTOR_RESET ->
+          warning(
+              site,
+              translator.text("Your second factor was reset"),
+              translator.text(
+                  "An operator has reset the second factor of your account \"{{account}}\" at {{site}}. Log in with your password, and set up a new one.",
+                  account(site)));
+      case RECOVERY_CODES_REPLACED ->
+          warning(
+              site,
+              translator.text("You have new recovery codes"),
+              translator.text(
+                  "Your account \"{{account}}\" at {{site}} has new recovery codes. The old ones no longer work.",
+                  account(site)));
+      case RESET_STOPPED ->
           mail(
               site,
               translator.text("We cannot send you a reset link"),
@@ -175,10 +205,12 @@ case RESET_STOPPED ->
                   translator.text(
                       "The account has changed its password or logged out everywhere, and has not kept this email address since. Until it does, we send no reset links here."),
                   translator.text(
-                      "If you know the password, log in and keep the address. Otherwise contact {{site}}, who can give you a reset link.", at)),
+                      "If you know the password, log in and keep the address. Otherwise contact {{site}}, who can give you a reset link.",
+                      at)),
               null,
               null);
-      case TEST -> stoppable(
+      case TEST ->
+          stoppable(
               site,
               translator.text("A test of the mail server"),
               List.of(

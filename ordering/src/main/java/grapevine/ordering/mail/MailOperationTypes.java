@@ -13,7 +13,7 @@ public final class MailOperationTypes {
           new OperationType("request-reset", RequestPasswordReset.class),
           new OperationType("confirm-address", ConfirmEmailAddress.class),
           AnswerAddressQuestion.TYPE,
-new OperationType("stop-mail", SetMailOptOut.class));
+          new OperationType("stop-mail", SetMailOptOut.class));
 
   private MailOperationTypes() {}
 }

@@ -1,15 +1,15 @@
 package grapevine.ordering.mail;
-import grapevine.ordering.grants.Ending;
-import grapevine.common.release.FeatureLevel;
-import com.fasterxml.jackson.annotation.JsonView;
-import grapevine.ordering.grants.AddressQuestion;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Account;
+import grapevine.ordering.grants.AddressQuestion;
+import grapevine.ordering.grants.Ending;
 import grapevine.ordering.outbox.Action;
 import java.util.List;
 
@@ -23,9 +23,14 @@ public sealed interface MailQuery<A extends Answer> extends Query<A> {
   }
 
   /**
- * @param reasonToCheck that of the account's open {@link AddressQuestion}; else null
- */
-record FoundRecipient(Recipient recipient, boolean mailIsOn, @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Level13.class) Ending reasonToCheck) implements Answer {}
+   * @param reasonToCheck that of the account's open {@link AddressQuestion}; else null
+   */
+  record FoundRecipient(
+      Recipient recipient,
+      boolean mailIsOn,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Level13.class)
+          Ending reasonToCheck)
+      implements Answer {}
 
   /**
    * Finds the accounts whose last confirmed address has this hash.

@@ -1,5 +1,4 @@
 package grapevine.ordering.mail;
-import grapevine.ordering.grants.AddressQuestion;
 
 import grapevine.common.region.Translator;
 import grapevine.ordering.Answer;
@@ -10,6 +9,7 @@ import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.contacts.ContactReader;
 import grapevine.ordering.contacts.SetEmail;
+import grapevine.ordering.grants.AddressQuestion;
 import grapevine.ordering.notifications.Notification;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQueryHandler;
@@ -54,7 +54,9 @@ public record MailReader(FactReader facts, ReceiptReader receipts) {
   public Answer answer(MailQuery<?> query) throws CommittedState.Outdated {
     if (query instanceof MailQuery.GetRecipient get) {
       return new MailQuery.FoundRecipient(
-          Recipient.read(get.person(), facts), facts.settings().sendsMail(), AddressQuestion.<CommittedState.Outdated>of(get.person(), facts::find).reason());
+          Recipient.read(get.person(), facts),
+          facts.settings().sendsMail(),
+          AddressQuestion.<CommittedState.Outdated>of(get.person(), facts::find).reason());
     }
     if (query instanceof MailQuery.GetOrderStatusText get) {
       return news(get.orderId(), Translator.of(facts.region(), get.language()))

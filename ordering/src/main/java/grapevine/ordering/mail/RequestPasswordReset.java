@@ -1,5 +1,4 @@
 package grapevine.ordering.mail;
-import grapevine.ordering.grants.AddressQuestion;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
@@ -13,6 +12,7 @@ import grapevine.ordering.accounts.IssueLink;
 import grapevine.ordering.accounts.OneTimeLink;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.grants.AccessRecorder;
+import grapevine.ordering.grants.AddressQuestion;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  * Forced update: queues an email with a password reset link, if the account has confirmed an
  * address with its password. The result does not reveal whether a password reset email is sent.
  * Operators get no password reset email, because anyone who could read it, at the mail server or in
- * the mailbox, would control the whole cluster. An address that is in question gets a mail without a link.
+ * the mailbox, would control the whole cluster. An address that is in question gets a mail without
+ * a link.
  *
  * @param accountId null if no account has the name
  * @param address the hash of what was typed, if that is an address; else null. It counts before the
@@ -76,15 +77,16 @@ public record RequestPasswordReset(
     }
     MailRateLimit.RESET.count(account.id(), account.id(), atMillis, state);
     if (AddressQuestion.<RuntimeException>of(account.id(), state::find).stopsResets()) {
-AccountMailKind.RESET_STOPPED.want(call, account.id(), confirmed.get().address(), language, atMillis, state);
-return;
-}
-int turn = account.standingOrFirst().passwordTurn();
+      AccountMailKind.RESET_STOPPED.want(
+          call, account.id(), confirmed.get().address(), language, atMillis, state);
+      return;
+    }
+    int turn = account.standingOrFirst().passwordTurn();
     long expiry = atMillis + LINK_LIFE.toMillis();
     OneTimeLink link =
         new OneTimeLink(OneTimeLink.Purpose.RESET, null, null, account.id(), turn, null, expiry);
     new IssueLink(linkId, link).decide(state);
-AddressQuestion.noteMailedLink(linkId, state);
+    AddressQuestion.noteMailedLink(linkId, state);
     new AccessRecorder(state).recordGrant(link.accessEntry(linkId), null, atMillis);
     AccountMailKind.RESET.want(
         call, account.id(), confirmed.get().address(), language, atMillis, state);

@@ -1,5 +1,4 @@
 package grapevine.frontend.api.accounts;
-import grapevine.ordering.access.Grantor;
 
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ClusterEndpointWrapper;
@@ -10,6 +9,7 @@ import grapevine.frontend.api.PathIds;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.access.Grantor;
 import grapevine.ordering.access.KeepAccess;
 import grapevine.ordering.access.ListAccess;
 import grapevine.ordering.accounts.Permission;
@@ -62,7 +62,8 @@ record AccessApi(ClusterEndpointWrapper calls, OperatorPermissions operators) {
     String restaurantId =
         call.request().parameters().sent("restaurantId").map(PathIds::restaurant).orElse(null);
     return checkRequest(call, Permission.MANAGE, restaurantId)
-        .thenCompose(checked -> questions(call, restaurantId)).thenApply(questions -> listing(call, questions, restaurantId));
+        .thenCompose(checked -> questions(call, restaurantId))
+        .thenApply(questions -> listing(call, questions, restaurantId));
   }
 
   /** Entries that need no check any more are skipped, so a second tap succeeds too. */
@@ -105,10 +106,13 @@ record AccessApi(ClusterEndpointWrapper calls, OperatorPermissions operators) {
   private static CompletableFuture<AccessQuestions> questions(
       ApiCallContext call, @Nullable String restaurantId) {
     List<String> restaurants = restaurantId == null ? List.of() : List.of(restaurantId);
-    return call.ask(AccessQuestions.query(restaurants, call.nowMillis())).thenApply(seen -> new AccessQuestions(seen.answer().items()));
+    return call.ask(AccessQuestions.query(restaurants, call.nowMillis()))
+        .thenApply(seen -> new AccessQuestions(seen.answer().items()));
   }
 
-  private Reply listing(ApiCallContext call, AccessQuestions questions, @Nullable String restaurantId) { List<ListAccess.Item> items = questions.at(restaurantId);
+  private Reply listing(
+      ApiCallContext call, AccessQuestions questions, @Nullable String restaurantId) {
+    List<ListAccess.Item> items = questions.at(restaurantId);
     boolean isOwner =
         operators.isOperator(call)
             || items.stream()

@@ -1,6 +1,6 @@
 package grapevine.frontend.api.accounts;
-import grapevine.ordering.access.ListAccess;
 
+import grapevine.ordering.access.ListAccess;
 import grapevine.ordering.access.ListAccess.Item;
 import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.grants.AccessEntry;
@@ -41,8 +41,8 @@ final class AccessQuestions {
   private final Set<AccessEntry> questioned;
 
   /**
- * @param items the answer to {@link #query}
- */
+   * @param items the answer to {@link #query}
+   */
   AccessQuestions(List<Item> items) {
     this.items = items;
     entries = items.stream().map(Item::entry).collect(Collectors.toSet());
@@ -51,11 +51,13 @@ final class AccessQuestions {
   }
 
   /** It always includes the whole site, because a question can come from any operator. */
-static ListAccess query(List<String> restaurantIds, long atMillis) { return new ListAccess(restaurantIds, true, atMillis); }
+  static ListAccess query(List<String> restaurantIds, long atMillis) {
+    return new ListAccess(restaurantIds, true, atMillis);
+  }
 
-/**
- * @param restaurantId null for the entries of the whole site
- */
+  /**
+   * @param restaurantId null for the entries of the whole site
+   */
   List<Item> at(@Nullable String restaurantId) {
     return items.stream()
         .filter(item -> Objects.equals(item.entry().restaurantId(), restaurantId))
@@ -94,7 +96,8 @@ static ListAccess query(List<String> restaurantIds, long atMillis) { return new 
   private void index(Item item) {
     String accountId = item.responsibleId();
     if (accountId != null) {
-      String restaurantId = entries.contains(operator(accountId)) ? null : item.entry().restaurantId();
+      String restaurantId =
+          entries.contains(operator(accountId)) ? null : item.entry().restaurantId();
       granted
           .computeIfAbsent(new Authority(accountId, restaurantId), none -> new ArrayList<>())
           .add(item);

@@ -1,21 +1,20 @@
 package grapevine.frontend.api.accounts;
-import grapevine.ordering.accounts.Account;
-import grapevine.ordering.grants.Ending;
-import grapevine.ordering.mail.MailQuery;
-import java.util.stream.Stream;
-import java.util.function.Function;
 
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.ordering.access.ListAccess;
+import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.StaffRole;
+import grapevine.ordering.grants.Ending;
+import grapevine.ordering.mail.MailQuery;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -49,7 +48,8 @@ final class AccessToCheck {
         .thenCompose(
             address ->
                 ofAccount(call, account.id(), account.role(), account.standingOrFirst().jobs())
-                    .thenApply(granted -> Stream.concat(address.stream(), granted.stream()).toList()));
+                    .thenApply(
+                        granted -> Stream.concat(address.stream(), granted.stream()).toList()));
   }
 
   /** Empty if the account has no email address. */

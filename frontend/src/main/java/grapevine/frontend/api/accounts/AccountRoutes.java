@@ -1,7 +1,6 @@
 package grapevine.frontend.api.accounts;
 
 import grapevine.common.security.SecretBox;
-
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.http.Router;
@@ -28,14 +27,14 @@ public final class AccountRoutes {
     FailedLoginLimits attempts = new FailedLoginLimits(calls::nowMillis);
     SessionOpener opener = new SessionOpener(signer);
     SecretBox box = operators.key().secretBox();
- CodeCheck codes = new CodeCheck(box, attempts, opener);
- new SessionApi(calls, passwords, attempts, codes, keys, opener).addTo(router);
- new SecondFactorApi(calls, opener, box, operators.key().recoveryCodeKey()).addTo(router);
- new OthersSecondFactorApi(calls, operators).addTo(router);
+    CodeCheck codes = new CodeCheck(box, attempts, opener);
+    new SessionApi(calls, passwords, attempts, codes, keys, opener).addTo(router);
+    new SecondFactorApi(calls, opener, box, operators.key().recoveryCodeKey()).addTo(router);
+    new OthersSecondFactorApi(calls, operators).addTo(router);
     PasswordCheck check = new PasswordCheck(passwords, attempts, codes);
-SessionReplacement replacement = new SessionReplacement(calls, opener, check);
-router.bind("changePassword", replacement.endpoint(new PasswordChangeApi(check)));
-router.bind("logOutEverywhere", replacement.endpoint(new LogoutEverywhereApi(check)));
+    SessionReplacement replacement = new SessionReplacement(calls, opener, check);
+    router.bind("changePassword", replacement.endpoint(new PasswordChangeApi(check)));
+    router.bind("logOutEverywhere", replacement.endpoint(new LogoutEverywhereApi(check)));
     new OwnerApi(calls, operators).addTo(router);
     new AccessApi(calls, operators).addTo(router);
     new StaffApi(calls).addTo(router);

@@ -1,10 +1,6 @@
 package grapevine.frontend.api.accounts;
-import grapevine.ordering.grants.Ending;
+
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import java.util.List;
-
-import grapevine.ordering.accounts.Account;
-
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.ForcedCall;
@@ -14,12 +10,15 @@ import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
+import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.OneTimeLink;
 import grapevine.ordering.accounts.RedeemLink;
 import grapevine.ordering.accounts.UniqueName;
+import grapevine.ordering.grants.Ending;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +29,10 @@ import java.util.concurrent.CompletableFuture;
  * link does not log the user in: the client logs in afterwards with name and password.
  */
 record RedeemLinkApi(
-    ClusterEndpointWrapper calls, PasswordHasher passwords, FailedLoginLimits attempts, CodeCheck codes) {
+    ClusterEndpointWrapper calls,
+    PasswordHasher passwords,
+    FailedLoginLimits attempts,
+    CodeCheck codes) {
   void addTo(Router router) {
     router
         .bind("lookUpOneTimeLink", request -> calls.answerGuest(request, RedeemLinkApi::look))
@@ -50,12 +52,12 @@ record RedeemLinkApi(
 
   /**
    * The body of a request that redeems a link. Creating an account needs a name and a password, and
-   * a password reset needs the password, and a code if the account has a second factor. With neither, the link applies to the caller's
-   * account.
+   * a password reset needs the password, and a code if the account has a second factor. With
+   * neither, the link applies to the caller's account.
    */
   record RedeemRequest(String secret, String name, String password, String code) {
-RedeemRequest {
- Bounds.optional("code", code, Bounds.NAME_CHARS);
+    RedeemRequest {
+      Bounds.optional("code", code, Bounds.NAME_CHARS);
       Bounds.required("secret", secret, Bounds.ID_CHARS);
       Bounds.optional("name", name, Bounds.NAME_CHARS);
       if (name != null || password != null) {
@@ -94,7 +96,9 @@ RedeemRequest {
     return find(call, id)
         .thenCompose(
             found ->
-                requireCode(call, found, body).thenCompose(right -> operation(call, id, found.link(), body)).thenCompose(
+                requireCode(call, found, body)
+                    .thenCompose(right -> operation(call, id, found.link(), body))
+                    .thenCompose(
                         operation ->
                             ForcedCall.decide(
                                     call,
@@ -198,13 +202,17 @@ RedeemRequest {
 
   private record Reset(@JsonUnwrapped ShownLink link, List<ShownAccess> toCheck) {}
 
-private static CompletableFuture<Reply> redeemed(ApiCallContext call, String id, AccountQuery.FoundLink found) {
-  if (found.link().invites()) { return shown(call, id, found); }
-  ShownLink link = ShownLink.of(id, found.link(), null, found.accountName());
-  return AccessToCheck.addressOf(call, found.link().accountId(), Ending.NEW_PASSWORD).thenApply(toCheck -> Reply.json(200, new Reset(link, toCheck)));
-}
+  private static CompletableFuture<Reply> redeemed(
+      ApiCallContext call, String id, AccountQuery.FoundLink found) {
+    if (found.link().invites()) {
+      return shown(call, id, found);
+    }
+    ShownLink link = ShownLink.of(id, found.link(), null, found.accountName());
+    return AccessToCheck.addressOf(call, found.link().accountId(), Ending.NEW_PASSWORD)
+        .thenApply(toCheck -> Reply.json(200, new Reset(link, toCheck)));
+  }
 
-private static CompletableFuture<Reply> shown(
+  private static CompletableFuture<Reply> shown(
       ApiCallContext call, String id, AccountQuery.FoundLink found) {
     return ShownLink.restaurantName(call, found.link().restaurantId())
         .thenApply(

@@ -42,6 +42,14 @@ record ShownAccess(
 
   static ShownAccess ofAddress(String accountId, String email, Ending reason) {
     return new ShownAccess(
-        AccessKind.EMAIL_ADDRESS, accountId, null, email, null, null, null, null, List.of(reason.name()));
+        AccessKind.EMAIL_ADDRESS,
+        accountId,
+        null,
+        email,
+        null,
+        null,
+        null,
+        null,
+        List.of(reason.name()));
   }
 }

@@ -1,13 +1,10 @@
 package grapevine.frontend.api.mail;
-import grapevine.ordering.mail.AnswerAddressQuestion;
-import grapevine.ordering.accounts.Session;
-import grapevine.frontend.api.CallerPermissions;
-import grapevine.ordering.grants.Ending;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
 import grapevine.common.InvalidFieldException;
 import grapevine.frontend.api.ApiCallContext;
+import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.contacts.CallerOpenOrders;
@@ -17,8 +14,11 @@ import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.RevokeResetLinks;
+import grapevine.ordering.accounts.Session;
 import grapevine.ordering.contacts.GetContacts;
 import grapevine.ordering.contacts.SetEmail;
+import grapevine.ordering.grants.Ending;
+import grapevine.ordering.mail.AnswerAddressQuestion;
 import grapevine.ordering.mail.HashedRecipient;
 import grapevine.ordering.mail.MailQuery;
 import grapevine.ordering.mail.MailTokensAndHashes;
@@ -38,7 +38,7 @@ record EmailApi(ClusterEndpointWrapper calls, MailTokensAndHashes keys) {
         .bind("setEmail", calls.firstRepeatableWrite(this::set))
         .bind("removeEmail", calls.firstRepeatableWrite(this::remove))
         .bind("keepEmail", calls.repeatableWrite(this::keep))
-.bind("requestEmailConfirmation", calls.firstWrite(this::askToConfirm));
+        .bind("requestEmailConfirmation", calls.firstWrite(this::askToConfirm));
   }
 
   record EmailRequest(String email) {
@@ -59,10 +59,15 @@ record EmailApi(ClusterEndpointWrapper calls, MailTokensAndHashes keys) {
 
   /**
    * @param keptBack null unless the last mail to this address has not gone
- * @param reasonToCheck null unless the person has yet to keep or remove the address
- */
+   * @param reasonToCheck null unless the person has yet to keep or remove the address
+   */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  private record Shown(boolean mailIsOn, String email, boolean confirmed, UnsentMail keptBack, Ending reasonToCheck) {}
+  private record Shown(
+      boolean mailIsOn,
+      String email,
+      boolean confirmed,
+      UnsentMail keptBack,
+      Ending reasonToCheck) {}
 
   private record UnsentMail(UnsentReason cause, String detail, String at) {}
 
@@ -109,28 +114,40 @@ record EmailApi(ClusterEndpointWrapper calls, MailTokensAndHashes keys) {
   }
 
   /** The body names the address, so that nobody keeps one that they have not seen. */
-private CompletableFuture<Reply> keep(ApiCallContext call) {
-  CallerPermissions.requireAccount(call);
-  String email = call.body(EmailRequest.class).email();
-  return own(call).thenCompose(found -> {
-      SetEmail present = found.recipient().email();
-      if (present == null || !present.email().equals(email)) {
-        throw ProblemCode.FIELD_INVALID.refusedAt("/email", "Your account no longer has this email address. Check the address under Account.");
-      }
-      return answerQuestion(call, found, found.recipient().isConfirmed(keys));
-    }).thenCompose(answered -> readBack(call));
-}
+  private CompletableFuture<Reply> keep(ApiCallContext call) {
+    CallerPermissions.requireAccount(call);
+    String email = call.body(EmailRequest.class).email();
+    return own(call)
+        .thenCompose(
+            found -> {
+              SetEmail present = found.recipient().email();
+              if (present == null || !present.email().equals(email)) {
+                throw ProblemCode.FIELD_INVALID.refusedAt(
+                    "/email",
+                    "Your account no longer has this email address. Check the address under Account.");
+              }
+              return answerQuestion(call, found, found.recipient().isConfirmed(keys));
+            })
+        .thenCompose(answered -> readBack(call));
+  }
 
-/** Does nothing unless a question about the address is open. */
-private static CompletableFuture<Void> answerQuestion(ApiCallContext call, MailQuery.FoundRecipient found, boolean keepsConfirmed) {
-  if (found.reasonToCheck() == null) { return CompletableFuture.completedFuture(null); }
-  Session session = call.customer().session().orElseThrow();
-  Hash128 callId = call.callIdOfStep("address-question");
-  return call.force(callId, callId, new AnswerAddressQuestion(session.accountId(), session.id(), session.passwordTurn(), keepsConfirmed))
-      .thenAccept(ruled -> ForcedCall.requireDone(ruled.result()));
-}
+  /** Does nothing unless a question about the address is open. */
+  private static CompletableFuture<Void> answerQuestion(
+      ApiCallContext call, MailQuery.FoundRecipient found, boolean keepsConfirmed) {
+    if (found.reasonToCheck() == null) {
+      return CompletableFuture.completedFuture(null);
+    }
+    Session session = call.customer().session().orElseThrow();
+    Hash128 callId = call.callIdOfStep("address-question");
+    return call.force(
+            callId,
+            callId,
+            new AnswerAddressQuestion(
+                session.accountId(), session.id(), session.passwordTurn(), keepsConfirmed))
+        .thenAccept(ruled -> ForcedCall.requireDone(ruled.result()));
+  }
 
-private CompletableFuture<Reply> askToConfirm(ApiCallContext call) {
+  private CompletableFuture<Reply> askToConfirm(ApiCallContext call) {
     return mail(call, false).thenCompose(done -> readBack(call));
   }
 
@@ -150,9 +167,11 @@ private CompletableFuture<Reply> askToConfirm(ApiCallContext call) {
             && old.email() != null
             && before.recipient().accountName() != null;
     // The address is set last, because a retry that finds it does nothing.
-    return endResetLinks(call, before.recipient()).thenCompose(ended -> answerQuestion(call, before, false))
+    return endResetLinks(call, before.recipient())
+        .thenCompose(ended -> answerQuestion(call, before, false))
         .thenCompose(
-            answered -> isMove
+            answered ->
+                isMove
                     ? ConsentApi.withdrawEverywhere(call, old.email())
                     : CompletableFuture.completedFuture(null))
         .thenCompose(withdrawn -> call.update(call.callIdOfStep("email"), requestHash, set));
@@ -189,7 +208,8 @@ private CompletableFuture<Reply> askToConfirm(ApiCallContext call) {
                             last.hindrance(),
                             call.translator().text(last.hindrance().words()),
                             Rfc3339.ofMillis(last.atMillis())))
-                .orElse(null), own.email() == null ? null : found.reasonToCheck()));
+                .orElse(null),
+            own.email() == null ? null : found.reasonToCheck()));
   }
 
   private String network(ApiCallContext call) {

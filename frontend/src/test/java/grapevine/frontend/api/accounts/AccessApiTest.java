@@ -87,8 +87,7 @@ class AccessApiTest {
   void the_owner_is_asked_about_a_person_who_has_already_used_the_invitation() {
     employ("mia", "MANAGER");
 
-    assertThat(toCheck(changePassword()))
-        .containsExactly("STAFF mia olga NEW_PASSWORD");
+    assertThat(toCheck(changePassword())).containsExactly("STAFF mia olga NEW_PASSWORD");
   }
 
   @Test
@@ -141,15 +140,15 @@ class AccessApiTest {
     String kept = keeping("TABLET", pair(mia, "Laptop").text("id"));
     assertThat(toCheck(done(mia.put("/v1/password", NEW_PASSWORD))))
         .containsExactly("TABLET Laptop mia NEW_PASSWORD");
-    assertThat(mia.logIn("mia", "battery staple").post("/v1/access/kept", kept).status()).isEqualTo(403);
+    assertThat(mia.logIn("mia", "battery staple").post("/v1/access/kept", kept).status())
+        .isEqualTo(403);
 
     done(olga.post("/v1/access/kept", kept));
     JsonNode again = done(olga.post("/v1/access/kept", kept));
 
     assertThat(again.findValuesAsText("keptBy")).containsExactly("olga");
     assertThat(toCheck(done(olga.delete(AT + "/staff/mia")))).isEmpty();
-    assertThat(toCheck(changePassword()))
-        .containsExactly("TABLET Laptop mia NEW_PASSWORD");
+    assertThat(toCheck(changePassword())).containsExactly("TABLET Laptop mia NEW_PASSWORD");
   }
 
   @Test
@@ -192,8 +191,7 @@ class AccessApiTest {
     assertThat(toCheck(done(site.delete("/v1/accounts/boss"))))
         .containsExactly(
             "OPERATOR ghost boss DELETED_ACCOUNT", "WEBHOOK " + HOOK + " boss DELETED_ACCOUNT");
-
-    }
+  }
 
   @Test
   void logging_out_everywhere_ends_the_other_sessions_and_the_pin() {
@@ -259,8 +257,6 @@ class AccessApiTest {
     assertThat(setPin(olga).text("code")).isEqualTo("PASSWORD_REQUIRED");
   }
 
-  
-
   @Test
   void removing_access_never_needs_the_password() {
     employ("kim", "COOK");
@@ -270,7 +266,6 @@ class AccessApiTest {
 
     done(page.delete(AT + "/staff/kim"));
     done(page.delete(AT + "/tablets/" + tablet));
-    
   }
 
   @Test
@@ -299,8 +294,7 @@ class AccessApiTest {
     assertThat(setPin(page).text("code")).isEqualTo("PASSWORD_REQUIRED");
     assertThat(toCheck(done(olga.delete(AT + "/staff/mia"))))
         .containsExactly("TABLET Laptop ? DISMISSAL");
-    assertThat(toCheck(changePassword()))
-        .containsExactly("WEBHOOK " + HOOK + " ? NEW_PASSWORD");
+    assertThat(toCheck(changePassword())).containsExactly("WEBHOOK " + HOOK + " ? NEW_PASSWORD");
     assertThat(kinds(olga)).containsExactly("OWNER", "TABLET", "WEBHOOK");
     done(tablet.get(AT + "/orders"));
   }
@@ -320,11 +314,16 @@ class AccessApiTest {
         by.put(AT + "/staff/kim", "{'job':'MANAGER'}"));
   }
 
-  private JsonNode changePassword() { return goOnWith(olga.put("/v1/password", NEW_PASSWORD)); }
+  private JsonNode changePassword() {
+    return goOnWith(olga.put("/v1/password", NEW_PASSWORD));
+  }
 
-private JsonNode goOnWith(HttpAnswer newSession) { olga = olga.withSessionOf(newSession); return newSession.json(); }
+  private JsonNode goOnWith(HttpAnswer newSession) {
+    olga = olga.withSessionOf(newSession);
+    return newSession.json();
+  }
 
-private Person owner(String name) {
+  private Person owner(String name) {
     Person owner = signUp(name, Role.RESTAURANT);
     done(site.put(AT + "/owner", "{'account':'" + name + "'}"));
     return owner;

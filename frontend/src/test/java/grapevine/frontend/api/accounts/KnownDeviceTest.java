@@ -105,11 +105,11 @@ class KnownDeviceTest {
   void a_new_password_ends_all_devices_but_the_one_that_sets_it() {
     String phone = logIn(frontEnd, "owner", PASSWORD, NEW_DEVICE).text("device");
     String renewed = done(owner.put("/v1/password", CHANGE)).path("device").asText();
-lockOut(frontEnd);
+    lockOut(frontEnd);
 
     assertThat(logIn(frontEnd, "owner", NEW_PASSWORD, phone).refusal()).isEqualTo(LOCKED);
     assertThat(logIn(frontEnd, "owner", NEW_PASSWORD, laptop).refusal()).isEqualTo(LOCKED);
-done(logIn(frontEnd, "owner", NEW_PASSWORD, renewed));
+    done(logIn(frontEnd, "owner", NEW_PASSWORD, renewed));
   }
 
   @Test

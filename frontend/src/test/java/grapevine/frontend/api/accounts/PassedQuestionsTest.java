@@ -47,15 +47,20 @@ class PassedQuestionsTest {
     Person yuri = operator(xena, "yuri");
     done(yuri.post("/v1/restaurants/" + ID + "/tablets", "{'name':'Laptop'}"));
 
-    JsonNode changed = done(vera.put("/v1/password", "{'oldPassword':'" + PASSWORD + "','password':'three new words'}"));
+    JsonNode changed =
+        done(
+            vera.put(
+                "/v1/password", "{'oldPassword':'" + PASSWORD + "','password':'three new words'}"));
 
-    assertThat(lines(changed.path("toCheck"))).containsExactlyInAnyOrder("xena NEW_PASSWORD", "yuri PASSED_ON");
+    assertThat(lines(changed.path("toCheck")))
+        .containsExactlyInAnyOrder("xena NEW_PASSWORD", "yuri PASSED_ON");
     assertThat(keep(yuri, "xena").text("detail")).contains("Ask the operator vera");
     assertThat(keep(yuri, "yuri").status()).isEqualTo(403);
     assertThat(keep(xena, "xena").status()).isEqualTo(403);
     assertThat(keep(xena, "yuri").status()).isEqualTo(403);
     operator(yuri, "zeno");
-    assertThat(questions("")).containsExactlyInAnyOrder("xena NEW_PASSWORD", "yuri PASSED_ON", "zeno PASSED_ON");
+    assertThat(questions(""))
+        .containsExactlyInAnyOrder("xena NEW_PASSWORD", "yuri PASSED_ON", "zeno PASSED_ON");
     assertThat(questions("?restaurantId=" + ID)).containsExactly("Laptop PASSED_ON");
   }
 
@@ -77,11 +82,17 @@ class PassedQuestionsTest {
     Person vera = operator(site, "vera");
     Person xena = operator(vera, "xena");
     operator(operator(xena, "yuri"), "zeno");
-    frontEnd.cluster().force(new KeepAccess(List.of(AccessQuestions.operator(idOf("xena"))), new Grantor(idOf("zeno"), "s-1", null)));
+    frontEnd
+        .cluster()
+        .force(
+            new KeepAccess(
+                List.of(AccessQuestions.operator(idOf("xena"))),
+                new Grantor(idOf("zeno"), "s-1", null)));
 
     done(xena.logOutEverywhere());
 
-    assertThat(questions("")).containsExactlyInAnyOrder("yuri LOGOUT_EVERYWHERE", "zeno PASSED_ON", "xena PASSED_ON");
+    assertThat(questions(""))
+        .containsExactlyInAnyOrder("yuri LOGOUT_EVERYWHERE", "zeno PASSED_ON", "xena PASSED_ON");
     done(keep(vera, "yuri"));
     assertThat(questions("")).isEmpty();
   }
@@ -91,11 +102,20 @@ class PassedQuestionsTest {
     done(site.post("/v1/accounts", account("olga", Role.RESTAURANT)));
     done(site.put("/v1/restaurants/" + ID + "/owner", "{'account':'olga'}"));
     Person olga = site.logIn("olga", PASSWORD);
-    String secret = olga.post("/v1/links", "{'purpose':'STAFF','restaurantId':'" + ID + "','job':'MANAGER'}").text("secret");
-    done(Person.guest(frontEnd).post("/v1/links/use", "{'secret':'%s','name':'mia','password':'%s'}".formatted(secret, PASSWORD)));
-    done(site.logIn("mia", PASSWORD).post("/v1/restaurants/" + ID + "/tablets", "{'name':'Laptop'}"));
+    String secret =
+        olga.post("/v1/links", "{'purpose':'STAFF','restaurantId':'" + ID + "','job':'MANAGER'}")
+            .text("secret");
+    done(
+        Person.guest(frontEnd)
+            .post(
+                "/v1/links/use",
+                "{'secret':'%s','name':'mia','password':'%s'}".formatted(secret, PASSWORD)));
+    done(
+        site.logIn("mia", PASSWORD)
+            .post("/v1/restaurants/" + ID + "/tablets", "{'name':'Laptop'}"));
 
-    assertThat(lines(done(olga.logOutEverywhere()).path("toCheck"))).containsExactly("mia LOGOUT_EVERYWHERE", "Laptop PASSED_ON");
+    assertThat(lines(done(olga.logOutEverywhere()).path("toCheck")))
+        .containsExactly("mia LOGOUT_EVERYWHERE", "Laptop PASSED_ON");
   }
 
   @Test
@@ -103,7 +123,8 @@ class PassedQuestionsTest {
     operator(operator(site, "vera"), "xena");
     frontEnd.cluster().force(new RepeatRemovals(List.of(), null, null));
 
-    assertThat(keep(site.logIn("xena", PASSWORD), "vera").text("detail")).contains("Ask the operator vera");
+    assertThat(keep(site.logIn("xena", PASSWORD), "vera").text("detail"))
+        .contains("Ask the operator vera");
     done(keep(site.logIn("vera", PASSWORD), "xena"));
 
     assertThat(questions("")).isEmpty();
@@ -122,21 +143,22 @@ class PassedQuestionsTest {
   }
 
   @Test
-void the_email_address_is_named_on_that_day_but_no_question_is_stored() {
-  Person ann = Person.guest(frontEnd).signUp("ann", Role.CUSTOMER);
-  String address = "{'email':'ann@example.org'}";
-  done(ann.put("/v1/email", address));
+  void the_email_address_is_named_on_that_day_but_no_question_is_stored() {
+    Person ann = Person.guest(frontEnd).signUp("ann", Role.CUSTOMER);
+    String address = "{'email':'ann@example.org'}";
+    done(ann.put("/v1/email", address));
 
-  HttpAnswer loggedOut = ann.logOutEverywhere();
+    HttpAnswer loggedOut = ann.logOutEverywhere();
 
-  assertThat(lines(loggedOut.json().path("toCheck"))).containsExactly("ann@example.org LOGOUT_EVERYWHERE");
-  ann = ann.withSessionOf(loggedOut);
-  done(ann.post("/v1/email/kept", address));
-  frontEnd.cluster().raiseLevel();
-  assertThat(done(ann.get("/v1/email")).has("reasonToCheck")).isFalse();
-}
+    assertThat(lines(loggedOut.json().path("toCheck")))
+        .containsExactly("ann@example.org LOGOUT_EVERYWHERE");
+    ann = ann.withSessionOf(loggedOut);
+    done(ann.post("/v1/email/kept", address));
+    frontEnd.cluster().raiseLevel();
+    assertThat(done(ann.get("/v1/email")).has("reasonToCheck")).isFalse();
+  }
 
-private Person operator(Person by, String name) {
+  private Person operator(Person by, String name) {
     frontEnd.advance(Duration.ofSeconds(1));
     done(by.post("/v1/accounts", account(name, Role.OPERATOR)));
     return site.logIn(name, PASSWORD);
@@ -147,13 +169,19 @@ private Person operator(Person by, String name) {
   }
 
   private HttpAnswer keep(Person by, String name) {
-    return by.post("/v1/access/kept", "{'entries':[{'kind':'OPERATOR','id':'" + idOf(name) + "'}]}");
+    return by.post(
+        "/v1/access/kept", "{'entries':[{'kind':'OPERATOR','id':'" + idOf(name) + "'}]}");
   }
 
   private String idOf(String name) {
-    return done(site.get("/v1/access")).path("items").valueStream()
+    return done(site.get("/v1/access"))
+        .path("items")
+        .valueStream()
         .filter(item -> item.path("name").asText().equals(name))
-        .findFirst().orElseThrow().path("id").asText();
+        .findFirst()
+        .orElseThrow()
+        .path("id")
+        .asText();
   }
 
   private List<String> questions(String query) {
@@ -161,7 +189,8 @@ private Person operator(Person by, String name) {
   }
 
   private static List<String> lines(JsonNode entries) {
-    return entries.valueStream()
+    return entries
+        .valueStream()
         .filter(item -> !item.path("reasonsToCheck").isEmpty())
         .map(item -> item.path("name").asText() + " " + item.at("/reasonsToCheck/0").asText())
         .toList();

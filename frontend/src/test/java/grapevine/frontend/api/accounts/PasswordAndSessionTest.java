@@ -41,11 +41,15 @@ class PasswordAndSessionTest {
     phone = tablet.logIn("owner", OLD);
   }
 
-  @Test void only_the_new_password_logs_in_after_a_change() { done(change(phone, OLD, NEW));
-assertThat(phone.tryLogIn("owner", OLD).refusal()).isEqualTo("401 CREDENTIALS_WRONG");
-done(phone.logIn("owner", NEW).get("/v1/orders")); }
+  @Test
+  void only_the_new_password_logs_in_after_a_change() {
+    done(change(phone, OLD, NEW));
+    assertThat(phone.tryLogIn("owner", OLD).refusal()).isEqualTo("401 CREDENTIALS_WRONG");
+    done(phone.logIn("owner", NEW).get("/v1/orders"));
+  }
 
-@Test void an_open_tablet_does_not_let_anybody_guess_its_password() {
+  @Test
+  void an_open_tablet_does_not_let_anybody_guess_its_password() {
     for (int n = 0; n < FailedLoginLimits.NAME_MAX; n++) {
       assertThat(change(tablet, "guess " + n, NEW).text("pointer")).isEqualTo("/oldPassword");
     }

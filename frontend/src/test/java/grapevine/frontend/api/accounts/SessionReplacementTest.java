@@ -1,5 +1,4 @@
 package grapevine.frontend.api.accounts;
-import grapevine.frontend.fake.Phone;
 
 import static grapevine.frontend.fake.Shop.done;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.Person;
+import grapevine.frontend.fake.Phone;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.StreamedEvent;
 import grapevine.frontend.fake.Takeaway;
@@ -49,7 +49,11 @@ class SessionReplacementTest {
 
     HttpAnswer send(Person by, String key, String typed) {
       return this == NEW_PASSWORD
-          ? by.put("/v1/password", "{'oldPassword':'%s','password':'%s'}".formatted(OLD, typed), "Idempotency-Key", key)
+          ? by.put(
+              "/v1/password",
+              "{'oldPassword':'%s','password':'%s'}".formatted(OLD, typed),
+              "Idempotency-Key",
+              key)
           : by.post("/v1/sessions/others", "{'password':'" + typed + "'}", key);
     }
   }
@@ -67,7 +71,8 @@ class SessionReplacementTest {
 
   @ParameterizedTest
   @EnumSource
-  void a_copy_of_the_callers_session_ends_with_its_stream_and_its_renewals(Way way) throws IOException {
+  void a_copy_of_the_callers_session_ends_with_its_stream_and_its_renewals(Way way)
+      throws IOException {
     Person copy = owner.withSessionOf(owner.put("/v1/sessions", "{}"));
     Person next;
     try (Response stream = copy.watch("orders:" + takeaway.id())) {
@@ -106,22 +111,25 @@ class SessionReplacementTest {
   }
 
   @Test
-void only_a_retry_can_repeat_the_code() {
-  Phone phone = Phone.enrol(frontEnd, owner);
-  String path = "/v1/sessions/others";
-  String body = "{'password':'%s','code':'%s'}".formatted(OLD, phone.code());
-  assertThat(phone.owner().logOutEverywhere().refusal()).isEqualTo("403 CODE_REQUIRED");
-  done(phone.owner().post(path, body, KEY));
+  void only_a_retry_can_repeat_the_code() {
+    Phone phone = Phone.enrol(frontEnd, owner);
+    String path = "/v1/sessions/others";
+    String body = "{'password':'%s','code':'%s'}".formatted(OLD, phone.code());
+    assertThat(phone.owner().logOutEverywhere().refusal()).isEqualTo("403 CODE_REQUIRED");
+    done(phone.owner().post(path, body, KEY));
 
-  assertThat(Way.LOGOUT_EVERYWHERE.send(phone.owner(), KEY).refusal()).isEqualTo("403 CODE_REQUIRED");
-  Person next = owner.withSessionOf(phone.owner().post(path, body, KEY));
+    assertThat(Way.LOGOUT_EVERYWHERE.send(phone.owner(), KEY).refusal())
+        .isEqualTo("403 CODE_REQUIRED");
+    Person next = owner.withSessionOf(phone.owner().post(path, body, KEY));
 
-  assertThat(next.post(path, body, "another-key").refusal()).isEqualTo("403 CODE_WRONG");
-}
+    assertThat(next.post(path, body, "another-key").refusal()).isEqualTo("403 CODE_WRONG");
+  }
 
-@Test void a_copied_session_cannot_log_out_everywhere_without_the_password() {
+  @Test
+  void a_copied_session_cannot_log_out_everywhere_without_the_password() {
     assertThat(owner.post("/v1/sessions/others", "{}").status()).isEqualTo(400);
-    assertThat(Way.LOGOUT_EVERYWHERE.send(owner, KEY, "a guess").text("pointer")).isEqualTo("/password");
+    assertThat(Way.LOGOUT_EVERYWHERE.send(owner, KEY, "a guess").text("pointer"))
+        .isEqualTo("/password");
 
     done(takeaway.owner().get("/v1/orders"));
   }
@@ -129,7 +137,8 @@ void only_a_retry_can_repeat_the_code() {
   @Test
   void a_session_that_the_previous_release_has_kept_goes_on_until_the_next_change() {
     long now = frontEnd.nowMillis();
-    Session kept = new Session("s-kept", "owner", "owner", Role.RESTAURANT, "owner", now, now + 60_000, null);
+    Session kept =
+        new Session("s-kept", "owner", "owner", Role.RESTAURANT, "owner", now, now + 60_000, null);
     String[] header = {"Authorization", frontEnd.bearer(kept)};
     frontEnd.cluster().force(new LogOutEverywhere("owner", kept.id(), null));
     done(frontEnd.get("/v1/orders", header));

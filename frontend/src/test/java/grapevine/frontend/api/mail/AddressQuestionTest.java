@@ -15,7 +15,9 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** After a new password, a person is asked about their email address, which a thief may have set. */
+/**
+ * After a new password, a person is asked about their email address, which a thief may have set.
+ */
 @NullMarked
 class AddressQuestionTest extends MailFixture {
   private static final String OLD = FakeCluster.PASSWORD;
@@ -124,7 +126,8 @@ class AddressQuestionTest extends MailFixture {
   void an_operators_link_takes_the_account_back_from_a_thief_who_has_reset_it_by_mail() {
     done(confirm(link(ann, THIEF), OLD));
     done(resetByMail());
-    String given = takeaway.operator().post("/v1/links", "{'purpose':'RESET','account':'Ann'}").text("secret");
+    String given =
+        takeaway.operator().post("/v1/links", "{'purpose':'RESET','account':'Ann'}").text("secret");
 
     assertThat(named(done(use(given)))).startsWith(THIEF);
 
@@ -132,7 +135,8 @@ class AddressQuestionTest extends MailFixture {
   }
 
   private JsonNode changePassword() {
-    HttpAnswer changed = ann.put("/v1/password", "{'oldPassword':'%s','password':'%s'}".formatted(OLD, NEW));
+    HttpAnswer changed =
+        ann.put("/v1/password", "{'oldPassword':'%s','password':'%s'}".formatted(OLD, NEW));
     ann = ann.withSessionOf(changed);
     return changed.json();
   }
@@ -147,7 +151,8 @@ class AddressQuestionTest extends MailFixture {
   }
 
   private HttpAnswer use(String secret) {
-    return Person.guest(frontEnd).post("/v1/links/use", "{'secret':'%s','password':'%s'}".formatted(secret, NEW));
+    return Person.guest(frontEnd)
+        .post("/v1/links/use", "{'secret':'%s','password':'%s'}".formatted(secret, NEW));
   }
 
   private void assertNoResetLink() {
@@ -157,6 +162,8 @@ class AddressQuestionTest extends MailFixture {
 
   private static String named(JsonNode answer) {
     assertThat(answer.at("/toCheck/0/kind").asText()).isEqualTo("EMAIL_ADDRESS");
-    return answer.at("/toCheck/0/name").asText() + " " + answer.at("/toCheck/0/reasonsToCheck/0").asText();
+    return answer.at("/toCheck/0/name").asText()
+        + " "
+        + answer.at("/toCheck/0/reasonsToCheck/0").asText();
   }
 }

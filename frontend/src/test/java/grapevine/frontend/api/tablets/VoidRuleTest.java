@@ -1,5 +1,4 @@
 package grapevine.frontend.api.tablets;
-import grapevine.frontend.fake.Person;
 
 import static grapevine.frontend.api.tablets.TwoTablets.by;
 import static grapevine.frontend.api.tablets.TwoTablets.waiting;
@@ -9,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.frontend.fake.HttpAnswer;
+import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.accounts.SetStaffRole;
 import grapevine.ordering.accounts.StaffRole;
@@ -283,7 +283,7 @@ class VoidRuleTest {
     done(decide(0, decision));
 
     assertThat(booksOfBothDays()).containsExactly(600, closedTill, -600, nextTill);
-assertThat(Person.withCredential(frontEnd).ids("/v1/record?kind=SALE_VOIDED")).hasSize(1);
+    assertThat(Person.withCredential(frontEnd).ids("/v1/record?kind=SALE_VOIDED")).hasSize(1);
   }
 
   @Test

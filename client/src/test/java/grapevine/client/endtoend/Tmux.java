@@ -45,9 +45,18 @@ final class Tmux implements AutoCloseable {
   /** Runs the client with these arguments in a window of this width. */
   static Tmux run(int width, Map<String, String> environment, String... arguments)
       throws IOException {
+    return start(width, script(environment, "", arguments));
+  }
+
+  /** The same with the standard output in a file. */
+  static Tmux runInto(Path output, Map<String, String> environment, String... arguments) throws IOException {
+    return start(80, script(environment, " > " + quoted(output.toString()), arguments));
+  }
+
+  private static Tmux start(int width, String text) throws IOException {
     Tmux tmux = new Tmux(Files.createTempDirectory("grapevine-tmux"));
     Path script = tmux.folder.resolve("run.sh");
-    Files.writeString(script, script(environment, arguments));
+    Files.writeString(script, text);
     Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
     tmux.command(
         "-f",
@@ -65,7 +74,7 @@ final class Tmux implements AutoCloseable {
     return tmux;
   }
 
-  private static String script(Map<String, String> environment, String... arguments) {
+  private static String script(Map<String, String> environment, String redirection, String... arguments) {
     StringBuilder script = new StringBuilder("#!/bin/sh\nexport LC_ALL=C.UTF-8\n");
     environment.forEach(
         (name, value) ->
@@ -84,7 +93,7 @@ final class Tmux implements AutoCloseable {
     // Only the client handles Ctrl-C; the script continues and prints the exit code.
     return script
         .append("trap : INT\n")
-        .append(String.join(" ", words))
+        .append(String.join(" ", words)).append(redirection)
         .append("\necho ended with $?\n")
         .append("stty -a | grep -q ' echo ' && stty -a | grep -q ' icanon ' && echo sane\n")
         .append("exec cat >/dev/null\n")

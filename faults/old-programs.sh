@@ -122,6 +122,7 @@ run_a_restaurant() {
   as vine '"restaurantId"' pause $restaurant --for 45m --json
   as vine '"restaurantId"' resume $restaurant --json
   as ann '"restaurantId"' slots $restaurant --postcode 'DH1 3LE' --json
+  as vine vine login vine # an export needs a recent password, for which that release's client cannot ask
   as vine '' takings $restaurant --orders "$work/orders.csv"
   grep -q COMPLETED "$work/orders.csv" || failed "the takings of $last_release lack the delivered order"
   as ann $restaurant favourite add $restaurant --json

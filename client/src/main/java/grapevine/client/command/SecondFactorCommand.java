@@ -138,7 +138,7 @@ final class SecondFactorCommand {
         "  grapevine second-factor reset ann",
         "  grapevine second-factor reset boss --cluster-key data/cluster.key",
         "",
-        "Their password is then enough to log in, so make sure who is asking.",
+        "Their sessions end, and their password is then enough, so be sure who asks.",
         "On a machine of a shop, 'grapevine serve --reset-second-factor' does the same."
       })
   static void reset(

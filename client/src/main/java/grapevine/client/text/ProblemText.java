@@ -39,7 +39,7 @@ public final class ProblemText {
           Map.entry(
               "NOT_ALLOWED",
               "See who you are with: grapevine whoami; log in with: grapevine login NAME"),
-          Map.entry("PASSWORD_REQUIRED", "Nothing was changed. This needs a password that was given in the last ten minutes. Log in again with 'grapevine login NAME', adding --code CODE if the account has a second factor, and repeat the command. An operator's script can give --cluster-key instead."),
+          Map.entry("PASSWORD_REQUIRED", "Nothing was changed. This needs a password that was given in the last ten minutes. Log in again with 'grapevine login NAME', adding --code CODE if the account has a second factor, and repeat the command. If the command has --cluster-key, an operator's script can give that instead."),
  Map.entry("CODE_REQUIRED", "Add --code CODE, with the code from your authenticator app or a recovery code."),
  Map.entry("SECOND_FACTOR_REQUIRED", "Turn yours on with: grapevine second-factor on"),
  Map.entry("SESSION_INVALID", "Log in again with: grapevine login NAME"),

@@ -57,7 +57,7 @@ class SecondFactorClientsTest {
     run(0, "account", "create", "Deputy", "--role", "operator", "--cluster-key", key);
     run(4, "login", "Sam");
     run(0, "login", "Sam", "--code", code(secret));
-    run(0, "account", "delete", "Deputy");
+    run(0, "account", "create", "Second Deputy", "--role", "operator");
 
     run(0, "account", "logout-others", "--code", recoveryCodes.get(0).asText());
     String next = Files.writeString(folder.resolve("new"), NEW_PASSWORD).toString();

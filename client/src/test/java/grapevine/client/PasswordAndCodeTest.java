@@ -117,7 +117,7 @@ class PasswordAndCodeTest extends ClientTestBase {
          {"kind":"TABLET","id":"t-1","name":"Bar","restaurantId":"vine"}]}""");
     assertThat(client.run(url, "pass word\n", change)).isZero();
 
-    assertThat(client.out).contains("email address: thief@example.test", "tablet: Bar at vine", "/v1/email");
+    assertThat(client.out).contains("email address: thief@example.test", "tablet: Bar at vine", "keep-email");
     assertThat(sent()).extracting(PasswordAndCodeTest::summary)
         .containsOnly("old PUT /v1/password {'oldPassword':'pass word','password':'other words'}");
     assertThat(Files.readString(client.session)).contains("\"new\"").doesNotContain("\"old\"");
@@ -137,6 +137,13 @@ class PasswordAndCodeTest extends ClientTestBase {
     assertThat(scanned(client.err)).isEqualTo(URI);
     assertThat(client.out).contains("abcd-efgh");
     assertThat(summary(sent().get(2))).isEqualTo("old PUT /v1/second-factor {'secret':'JBSWY3DPEHPK3PXP','code':'222222'}");
+  }
+
+  @Test
+  void the_email_address_is_kept_by_naming_it() throws Exception {
+    client.respond("{}");
+    assertThat(client.runFirst("account", "keep-email", "ann@example.test")).isZero();
+    assertThat(summary(sent().get(0))).isEqualTo("old POST /v1/email/kept {'email':'ann@example.test'}");
   }
 
   @Test

@@ -30,7 +30,7 @@ final class AccountCommand {
       })
   static void account(@Mixin CommandContext user) {
     user.askForSubcommand(
-        "choose create, list, delete, own, password, logout-others, export, erase or erasure, as in: grapevine account create ann");
+        "choose create, list, delete, own, password, logout-others, keep-email, export, erase or erasure, as in: grapevine account create ann");
   }
 
   @Command(

@@ -1,4 +1,5 @@
 package grapevine.client.command;
+import grapevine.client.request.ExitCode;
 
 import grapevine.api.Request;
 import grapevine.client.command.JsonOption.TextFormatter;
@@ -17,7 +18,13 @@ class ApiWriteMixin extends ApiCallMixin {
     run(api -> api.send(request.withKey(announceKey())), text);
   }
 
-  /** The same if the text is one line of good news. */
+  /** The same for a change that may have to wait for a manager. Returns the exit code. */
+  final int writeOrWait(Request request, TextFormatter text) {
+    ApiResponse answer = run(api -> api.send(request.withKey(announceKey())), text);
+    return (answer.isPending() ? ExitCode.UNDER_WAY : ExitCode.DONE).number();
+  }
+
+  /** A write whose text is one line of good news. */
   final void confirm(Request request, Function<ApiResponse, String> line) {
     write(request, (screen, answer) -> List.of(screen.good(line.apply(answer))));
   }

@@ -165,7 +165,7 @@ final class KitchenCommands {
         "",
         "2=0 removes the second dish completely. The customer may then cancel."
       })
-  static void shorten(
+  static int shorten(
       @Mixin OrderArgument order,
       @Parameters(
               index = "1..*",
@@ -182,7 +182,7 @@ final class KitchenCommands {
     if (left.keySet().stream().anyMatch(line -> line < 1)) {
       throw new UsageException("the first line is 1, as in 1=0");
     }
-    call.write(Requests.shorten(order.id(), left, reason), OrderText::answered);
+    return call.writeOrWait(Requests.shorten(order.id(), left, reason), OrderText::answered);
   }
 
   @Command(

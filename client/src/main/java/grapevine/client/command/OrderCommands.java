@@ -115,13 +115,12 @@ final class OrderCommands {
       name = "cancel",
       description = "Cancel an order that the kitchen has not started.",
       footer = {"  grapevine cancel ORDER", "  grapevine cancel ORDER --reason \"wrong address\""})
-  static void cancel(
+  static int cancel(
       @Mixin OrderArgument order,
       @Option(names = "--reason", paramLabel = "TEXT", description = "The reason for cancelling.")
           String reason,
       @Mixin ApiWriteMixin call) {
-    Request request = Requests.move(order.id(), "cancel", new Requests.StatusChange(null, reason));
-    call.write(request, OrderText::answered);
+    Request request = Requests.move(order.id(), "cancel", new Requests.StatusChange(null, reason)); return call.writeOrWait(request, OrderText::answered);
   }
 
   @Command(

@@ -1,4 +1,5 @@
 package grapevine.client.command;
+import picocli.CommandLine.Parameters;
 
 import grapevine.api.Request;
 import grapevine.client.json.JsonCodec;
@@ -10,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The commands that end all of an account's sessions. The library keeps the caller's new one. */
+/** The commands that end all of an account's sessions, and the answer to the question that follows. */
 @NullMarked
 final class PasswordCommands {
   private record PasswordChange(String oldPassword, String password, @Nullable String code) {}
@@ -70,5 +71,22 @@ final class PasswordCommands {
               code.given(), typed -> request.withJson(JsonCodec.write(new Logout(secret, typed))));
         },
         (screen, answer) -> AccessText.toCheck(screen, "You are logged out everywhere else.", answer));
+  }
+
+  @Command(
+      name = "keep-email",
+      description = "Confirm that your email address is yours, so that it gets reset links again.",
+      footerHeading = "%nExample:%n",
+      footer = {
+        "  grapevine account keep-email ann@example.org",
+        "",
+        "A new password, and logging out everywhere else, ask for this."
+      })
+  static void keepEmail(
+      @Parameters(index = "0", paramLabel = "ADDRESS", description = "The account's address.") String address,
+      @Mixin ApiWriteMixin call) {
+    call.confirm(
+        Request.post("/v1/email/kept").withJson(JsonCodec.write("email", address)),
+        answer -> "Your email address stays.");
   }
 }

@@ -40,7 +40,7 @@ import picocli.CommandLine.ScopeType;
       "5:conflict",
       "6:unreachable; nothing was changed",
       "7:outcome unknown: retry with the same key",
-      "8:an erasure has begun, but is not complete yet",
+      "8:not done yet: an erasure goes on, or a manager must decide",
       "130:interrupted"
     })
 public final class RootCommand implements Runnable {
@@ -81,7 +81,7 @@ public final class RootCommand implements Runnable {
           new CommandEntry(OrderLimitCommands.class, "voucher"),
           new CommandEntry(AccountCommand.class, "account")
               .with("create", "list", "delete", "own")
-              .with(PasswordCommands.class, "password", "logout-others")
+              .with(PasswordCommands.class, "password", "logout-others", "keep-email")
 .with(PersonalDataCommands.class, "export", "erase", "erasure"),
           new CommandEntry(AccountCommand.class, "login"),
           new CommandEntry(AccountCommand.class, "logout"),

@@ -198,7 +198,7 @@ public final class Connection implements AutoCloseable {
 
   private ApiResponse answer(Response response) {
     response.region().map(Region::fromHeader).ifPresent(onRegion);
-    return new ApiResponse(response.json(), response.isReplayed());
+    return new ApiResponse(response.json(), response.isReplayed(), response.status() == 202);
   }
 
   private static Order read(grapevine.api.Order order) {

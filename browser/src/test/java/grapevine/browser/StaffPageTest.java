@@ -97,7 +97,7 @@ class StaffPageTest {
     browser.click("dialog .main");
     browser.awaitText("#invitations", "No open invitations");
     assertThat(browser.count(".link-box")).isZero();
-    
+
     browser.awaitText("#people", "Zo\u00eb Day");
     browser.click("[data-person=Kim] option[value=MANAGER]");
     browser.click("[data-person=Kim] [data-do=save]");
@@ -111,7 +111,6 @@ class StaffPageTest {
         .contains("Zo\u00eb Day")
         .doesNotContain("Kim");
     assertThat(browser.complaints()).isEmpty();
-    
   }
 
   @Test
@@ -171,7 +170,8 @@ class StaffPageTest {
     String invitation =
         "{\"purpose\":\"STAFF\",\"job\":\"DRIVER\",\"restaurantId\":\"%s\"}"
             .formatted(Customer.RESTAURANT);
-    browser.visit(home + Customer.post(home + "/v1/links", invitation, owner).path("path").asText());
+    browser.visit(
+        home + Customer.post(home + "/v1/links", invitation, owner).path("path").asText());
     browser.click("#save-existing");
     browser.click("#ours " + Workers.press(order, "claim"));
     browser.awaitText("#mine " + Workers.card(order), "Delivery instructions: Gate 4711 <b>");

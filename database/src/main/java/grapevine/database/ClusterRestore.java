@@ -106,7 +106,12 @@ public final class ClusterRestore {
    * @throws DamagedRecordException a row of it is damaged
    */
   public static ClusterRestore prepare(
-      Path backup, Path prepared, ErasureList erasures, Steps first, long generation, String restoreId)
+      Path backup,
+      Path prepared,
+      ErasureList erasures,
+      Steps first,
+      long generation,
+      String restoreId)
       throws IOException {
     DatabaseCopy.verify(backup);
     try (PageGapCleaner gaps = new PageGapCleaner(prepared)) {
@@ -240,7 +245,8 @@ public final class ClusterRestore {
       Path prepared,
       Steps first,
       ErasureList list,
-      long generationMin, String restoreId) {
+      long generationMin,
+      String restoreId) {
     AppliedStateRow state = AppliedStateRow.read(connection);
     LogTable log = new LogTable(connection, state.logFirst());
     BloomFilteredOperationTable table =

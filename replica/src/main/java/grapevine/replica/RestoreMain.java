@@ -1,6 +1,4 @@
 package grapevine.replica;
-import java.nio.charset.StandardCharsets;
-import java.net.URLEncoder;
 
 import grapevine.common.Json;
 import grapevine.common.ServerCommand;
@@ -24,6 +22,8 @@ import grapevine.replica.start.LauncherSettings;
 import grapevine.replica.start.RestoredCatalogue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -189,7 +189,8 @@ final class RestoreMain extends ServerCommand {
     Path prepared = data.resolve("restoring.db");
     Files.deleteIfExists(prepared);
     try {
-      ClusterRestore cluster = ClusterRestore.prepare(backup, prepared, erasures.list(), shown, 0, id);
+      ClusterRestore cluster =
+          ClusterRestore.prepare(backup, prepared, erasures.list(), shown, 0, id);
       SecureRandom random = new SecureRandom();
       for (String member : members) {
         cluster.plant(data.resolve(member), new MemberId(member, 1 + (random.nextLong() >>> 2)));
@@ -320,7 +321,7 @@ final class RestoreMain extends ServerCommand {
             name ->
                 linkCommand(Json.text(new TreeMap<>(Map.of("purpose", "RESET", "account", name)))),
             this::resetFactorCommand,
- linkCommand(Json.text(Map.of("purpose", "OPERATOR"))))
+            linkCommand(Json.text(Map.of("purpose", "OPERATOR"))))
         .forEach(this::say);
     say(access.requestToCheck());
   }

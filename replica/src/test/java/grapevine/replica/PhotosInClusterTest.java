@@ -198,7 +198,12 @@ class PhotosInClusterTest {
     StringWriter said = new StringWriter();
     CommandLine command = ReplicaMain.commandLine(new RestoreMain());
     command.setOut(new PrintWriter(said, true));
-    assertThat(command.execute(backup.toString(), "--no-erasure-list", "--data", directory.resolve(folder).toString()))
+    assertThat(
+            command.execute(
+                backup.toString(),
+                "--no-erasure-list",
+                "--data",
+                directory.resolve(folder).toString()))
         .isZero();
     return said.toString();
   }

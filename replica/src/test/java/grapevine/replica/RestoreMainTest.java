@@ -140,7 +140,8 @@ class RestoreMainTest {
         old.resolve("cluster.conf"),
         "# Written\nformat=1\nport=18080\ntrusted_proxy=10.0.0.1\nstripe_key_file=/a key\n");
     Path data = directory.resolve("it's new");
-    assertThat(restore(NO_LIST, "--cluster-key", key.toString(), "--data", data.toString())).isZero();
+    assertThat(restore(NO_LIST, "--cluster-key", key.toString(), "--data", data.toString()))
+        .isZero();
     String shown = "'" + data.toString().replace("'", "'\\''") + "'";
     assertThat(said.toString().lines())
         .last()
@@ -259,7 +260,9 @@ class RestoreMainTest {
 
   private String stateOf(String member, String id, String... lists) {
     List<String> arguments = new ArrayList<>(List.of(lists));
-    arguments.addAll(List.of("--restore-id", id, "--name", member, "--data", directory.resolve(member).toString()));
+    arguments.addAll(
+        List.of(
+            "--restore-id", id, "--name", member, "--data", directory.resolve(member).toString()));
     said.getBuffer().setLength(0);
     assertThat(restore(arguments.toArray(String[]::new))).isZero();
     return said.toString()

@@ -60,8 +60,9 @@ class RestoredAccessTest {
   }
 
   @Test
-  void r30_a_stolen_tablet_a_dismissed_cook_and_an_old_password_and_address_stay_out_after_a_restore()
-      throws Exception {
+  void
+      r30_a_stolen_tablet_a_dismissed_cook_and_an_old_password_and_address_stay_out_after_a_restore()
+          throws Exception {
     JsonNode stolen = pair("Terrace");
     Caller counter = Caller.withSession(shop, pair("Counter"));
     Caller cook = owner.hire(restaurantId, "COOK", "Kim");

@@ -74,7 +74,13 @@ final class ServeMachines extends Cluster {
             backup,
             "--data",
             first(),
-            "--replicas", 1, "--no-erasure-list", "--restore-id", StreamSubscribers.RESTORE_ID, "--cluster-key", key));
+            "--replicas",
+            1,
+            "--no-erasure-list",
+            "--restore-id",
+            StreamSubscribers.RESTORE_ID,
+            "--cluster-key",
+            key));
   }
 
   /** Where the data must be before the start. The other machines copy it when they join. */

@@ -1,5 +1,4 @@
 package grapevine.benchmark.evening;
-import grapevine.ordering.accounts.RestoreMark;
 
 import grapevine.benchmark.evening.LiveOrderList.Watch;
 import grapevine.benchmark.evening.SyntheticCountry.Account;
@@ -10,6 +9,7 @@ import grapevine.benchmark.http.SelectorLoop;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.security.GuestIdSigner;
 import grapevine.ordering.Query;
+import grapevine.ordering.accounts.RestoreMark;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.SessionSigner;
 import java.util.ArrayList;
@@ -63,7 +63,9 @@ final class StreamSubscribers {
   /** A new session of the account. */
   static String bearer(Account account, SessionSigner sessions) {
     long now = System.currentTimeMillis();
-    String id = RestoreMark.addTo(SyntheticCountry.hash(account.id() + now).hex(), RestoreMark.next(RESTORE_ID, null));
+    String id =
+        RestoreMark.addTo(
+            SyntheticCountry.hash(account.id() + now).hex(), RestoreMark.next(RESTORE_ID, null));
     long end = now + SessionSigner.LIFETIME_MILLIS;
     return "Bearer "
         + sessions.sign(

@@ -1,11 +1,10 @@
 package grapevine.ordering.access;
-import org.jspecify.annotations.Nullable;
-import grapevine.ordering.contacts.DroppedEmail;
-import grapevine.ordering.contacts.ContactReader;
-import grapevine.ordering.cluster.RaiseFeatureLevel;
-import grapevine.ordering.accounts.RestoreMark;
 
 import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.accounts.RestoreMark;
+import grapevine.ordering.cluster.RaiseFeatureLevel;
+import grapevine.ordering.contacts.ContactReader;
+import grapevine.ordering.contacts.DroppedEmail;
 import grapevine.ordering.grants.Removal;
 import grapevine.ordering.migration.OldDecisions;
 import grapevine.ordering.state.CommittedState;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the steps with which a restore repeats the listed removals that its backup lacks (R30).

@@ -140,7 +140,10 @@ public record RestoredAccess(
 
   /** A removal does not wait for a backup, so the list can lack the last ones. */
   public String requestToCheck() {
-    return "Everybody has to log in again, and to turn their notifications on again. Paired tablets go on. Whoever has a second factor needs new recovery codes. Access that was removed after %s backup is back. Ask each owner to check Settings > Access in the kitchen (/kitchen), and to repeat any change of a password, an email address or a second factor since then. In the office, check the Stripe key, the Stripe accounts and the ping URL, which are those of the backup."
+    return """
+        Everybody has to log in again, and to turn their notifications on again. Paired tablets go on. Whoever has a second factor needs new recovery codes.
+        Access that was removed after %s backup is back. Ask each owner to check Settings > Access in the kitchen (/kitchen), and to repeat any change of a password, an email address or a second factor since then.
+        In the office, check the Stripe key, the Stripe accounts and the ping URL, which are those of the backup."""
         .formatted(isListComplete ? "the newest" : "this");
   }
 

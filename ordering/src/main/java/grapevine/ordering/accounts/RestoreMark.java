@@ -1,7 +1,7 @@
 package grapevine.ordering.accounts;
 
-import grapevine.ordering.FactSource;
 import grapevine.common.Hash128;
+import grapevine.ordering.FactSource;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.accounts.AccountStorageSchema.OwnerFact;
 import java.util.Optional;

@@ -1,16 +1,16 @@
 package grapevine.ordering.accounts;
-import grapevine.ordering.grants.Removal;
-import grapevine.ordering.grants.AccessRecorder;
 
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
+import grapevine.ordering.grants.AccessRecorder;
+import grapevine.ordering.grants.Removal;
 
 /**
  * Forced update: revokes all password reset links of an account, because its email address changes.
- * The email address itself is set by a causal update, which a forced update may not read (R23).
- * So this is also the update that lists the change for a restore.
+ * The email address itself is set by a causal update, which a forced update may not read (R23). So
+ * this is also the update that lists the change for a restore.
  */
 public record RevokeResetLinks(String accountId) implements ForcedOperation {
 

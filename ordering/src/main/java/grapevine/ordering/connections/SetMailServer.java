@@ -1,12 +1,12 @@
 package grapevine.ordering.connections;
-import java.util.Objects;
-import grapevine.ordering.grants.Removal;
-import grapevine.ordering.grants.AccessRecorder;
 
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.OperationType;
+import grapevine.ordering.grants.AccessRecorder;
+import grapevine.ordering.grants.Removal;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,10 @@ public record SetMailServer(@Nullable MailServer server) implements ForcedOperat
         Connections.KEY,
         new Connections(after, before.stripe(), before.stripeRevision(), before.safeguards()));
     MailServer old = before.mailServer();
-    if (old != null && (after == null || !after.host().equals(old.host()) || !Objects.equals(after.user(), old.user()))) {
+    if (old != null
+        && (after == null
+            || !after.host().equals(old.host())
+            || !Objects.equals(after.user(), old.user()))) {
       new AccessRecorder(state).recordRemoval(Removal.of(Removal.Kind.MAIL_SERVER, "cluster"));
     }
     return ForcedResult.DONE;

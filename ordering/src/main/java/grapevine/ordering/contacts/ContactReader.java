@@ -45,11 +45,14 @@ public record ContactReader(FactReader facts) {
 
   /** Empty if the person has given none, or has removed it. */
   public Optional<SetEmail> email(String person) throws CommittedState.Outdated {
-    Optional<SetEmail> newest = new LastWriteRegisters(facts.committed()).newest(SetEmail.class,
-            ContactKeys.ofPerson(person),
-            SetEmail.KIND,
-            set -> set.person().equals(person))
-        .filter(set -> set.email() != null);
+    Optional<SetEmail> newest =
+        new LastWriteRegisters(facts.committed())
+            .newest(
+                SetEmail.class,
+                ContactKeys.ofPerson(person),
+                SetEmail.KIND,
+                set -> set.person().equals(person))
+            .filter(set -> set.email() != null);
     boolean isDropped =
         newest.isPresent()
             && facts

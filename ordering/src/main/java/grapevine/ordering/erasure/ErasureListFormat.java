@@ -1,6 +1,4 @@
 package grapevine.ordering.erasure;
-import java.util.Set;
-import java.util.EnumSet;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
@@ -14,9 +12,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
@@ -49,7 +49,8 @@ public record ErasureListFormat(String clusterId, ErasureList list, Optional<Str
       Pattern.compile("Grapevine erasures, format (\\d{1,4}), cluster (\\w+)");
   private static final Pattern ENTRY = Pattern.compile("(\\{.*\\})\\s+(\\p{XDigit}{8})");
   private static final Pattern REMOVAL = Pattern.compile("#(also )?removed (.*)");
-  private static final Pattern REMOVALS_END = Pattern.compile("#End of (\\d{1,9}) (more )?removals");
+  private static final Pattern REMOVALS_END =
+      Pattern.compile("#End of (\\d{1,9}) (more )?removals");
 
   /** The kinds that release 0.8.0 knows. */
   private static final Set<Removal.Kind> FIRST_KINDS =

@@ -1,11 +1,11 @@
 package grapevine.ordering.secondfactor;
 
-import grapevine.ordering.mail.AccountMailKind;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.accounts.SecondFactor;
+import grapevine.ordering.mail.AccountMailKind;
 
 /**
  * Forced update: takes an account's second factor away, so that its password is enough again.

@@ -1,5 +1,4 @@
 package grapevine.serve.backup;
-import java.util.UUID;
 
 import grapevine.common.Json;
 import grapevine.common.machine.MachineSettings;
@@ -34,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Function;
 
 /**
@@ -98,7 +98,7 @@ public record RestoredShop(
             erasures,
             reconciliations(manifest.atMillis()),
             updates.generation,
- UUID.randomUUID().toString());
+            UUID.randomUUID().toString());
     if (manifest.digest() != null && manifest.digest() != cluster.backupDigest()) {
       throw FetchedBackup.damaged("its digest differs from the one that the shop had");
     }

@@ -1,4 +1,5 @@
 package grapevine.frontend.api.accounts;
+import grapevine.ordering.accounts.StaffRole;
 
 import static grapevine.frontend.fake.FakeCluster.PASSWORD;
 import static grapevine.frontend.fake.Shop.done;
@@ -232,6 +233,23 @@ class SecondFactorTest {
     Person owner = Person.guest(frontEnd).withSessionOf(logIn(phone.code()));
     assertThat(owner.get(FACTOR).text("recoveryCodesLeft")).isEqualTo("0");
     done(logIn(done(owner.post(FACTOR + "/recovery-codes", "")).at("/recoveryCodes/0").asText()));
+  }
+
+  @Test
+  void after_a_restore_every_way_to_get_a_session_gives_one_that_works() {
+    Person kim = shop.hire("kim", StaffRole.COOK);
+    frontEnd.cluster().force(new RepeatRemovals(List.of(), null, "mark"));
+    frontEnd.skipMillis(5_000);
+    assertThat(kim.get(FACTOR).refusal()).isEqualTo("401 SESSION_INVALID");
+
+    kim = Person.guest(frontEnd).logIn("kim", PASSWORD);
+    String change = "{'oldPassword':'%s','password':'%1$s'}".formatted(PASSWORD);
+    kim = kim.withSessionOf(kim.put("/v1/password", change));
+    AppSecret secret = AppSecret.random();
+    String code = secret.codeAt(AppSecret.stepAt(frontEnd.nowMillis()));
+    kim = kim.withSessionOf(enrol(kim, secret.base32(), code, "k"));
+
+    done(kim.get(FACTOR));
   }
 
   @Test

@@ -37,8 +37,8 @@ class ArchitectureTest {
           List.of("orders", "shops"),
           List.of("watch"),
           List.of("deliveries", "messages", "notifications", "office", "tablets", "takings"),
-          List.of("access", "mail"),
-          List.of("erasure", "kitchens", "secondfactor"),
+          List.of("mail"),
+          List.of("access", "erasure", "kitchens", "secondfactor"),
           List.of("audit", "execution"),
           List.of("answer"),
           List.of("registry"));

@@ -28,8 +28,8 @@ import java.util.zip.CRC32C;
  * file format.
  *
  * <p>Removals of access have such lines too, and a count of their own. Those begin with {@code #}.
- * Release 0.8.0 calls a list damaged if it does not know a removal's kind. So the kinds that came
- * later have another prefix and another count, which that release takes for comments.
+ * An older release calls a list damaged if it does not know a removal's kind. So the kinds that
+ * came later have another prefix and another count, which it takes for comments.
  *
  * @param clusterId of the cluster whose list it is
  * @param damage what is wrong with the file, as in "is cut off"; empty if it is whole
@@ -52,7 +52,7 @@ public record ErasureListFormat(String clusterId, ErasureList list, Optional<Str
   private static final Pattern REMOVALS_END =
       Pattern.compile("#End of (\\d{1,9}) (more )?removals");
 
-  /** The kinds that release 0.8.0 knows. */
+  /** The kinds that every release knows which lists removals. */
   private static final Set<Removal.Kind> FIRST_KINDS =
       EnumSet.range(Removal.Kind.TABLET, Removal.Kind.CUSTOMER_BLOCK);
 

@@ -1,5 +1,4 @@
 package grapevine.frontend.api.accounts;
-import grapevine.ordering.accounts.StaffRole;
 
 import static grapevine.frontend.fake.FakeCluster.PASSWORD;
 import static grapevine.frontend.fake.Shop.done;
@@ -237,7 +236,7 @@ class SecondFactorTest {
 
   @Test
   void after_a_restore_every_way_to_get_a_session_gives_one_that_works() {
-    Person kim = shop.hire("kim", StaffRole.COOK);
+    Person kim = Person.account(frontEnd, "kim", Role.CUSTOMER);
     frontEnd.cluster().force(new RepeatRemovals(List.of(), null, "mark"));
     frontEnd.skipMillis(5_000);
     assertThat(kim.get(FACTOR).refusal()).isEqualTo("401 SESSION_INVALID");

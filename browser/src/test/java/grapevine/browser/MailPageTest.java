@@ -51,7 +51,11 @@ class MailPageTest {
   private void changeAddressAtCheckout() {
     toAnotherDevice();
     Workers.account(home, "Bea", "CUSTOMER");
-    Workers.logIn(browser, home + "/#/account", "Bea");
+    browser.visit(home + "/#/account");
+    browser.type("[name=name]", "Bea");
+    browser.type("[name=password]", Workers.PASSWORD);
+    browser.click("//button[.='Log in']");
+    browser.awaitText("#account-link", "Bea");
     cluster.setTimeOfDay(cluster.clock().instant().plus(Duration.ofMinutes(11)));
     browser.keepTimeWith(cluster.clock());
     Customer.fillBasket(browser, home);

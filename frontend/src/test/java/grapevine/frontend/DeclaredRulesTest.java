@@ -1,9 +1,4 @@
 package grapevine.frontend;
-import grapevine.ordering.tablets.PairTablet;
-import grapevine.ordering.accounts.StaffRole;
-import grapevine.ordering.accounts.SetStaffRole;
-import grapevine.ordering.cluster.ChangeSettings;
-import java.util.Optional;
 
 import static grapevine.frontend.fake.Shop.done;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,6 +22,10 @@ import grapevine.frontend.http.RouteRules;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.SessionSigner;
+import grapevine.ordering.accounts.SetStaffRole;
+import grapevine.ordering.accounts.StaffRole;
+import grapevine.ordering.cluster.ChangeSettings;
+import grapevine.ordering.tablets.PairTablet;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,6 +33,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import okhttp3.Request;
@@ -66,7 +66,7 @@ class DeclaredRulesTest {
           "POST /v1/orders/{orderId}/cancel",
           "POST /v1/orders/{orderId}/shorten",
           "POST /v1/links/use",
-"PUT /v1/restaurants/{restaurantId}/owner",
+          "PUT /v1/restaurants/{restaurantId}/owner",
           // BlockTest
           "DELETE /v1/restaurants/{restaurantId}/blocks/{blockId}",
           // LedgerApiTest
@@ -83,9 +83,17 @@ class DeclaredRulesTest {
     for (Operation operation : Contract.shipped().operations()) {
       JsonNode password = operation.declared(PASSWORD);
       JsonNode audit = operation.declared(AUDIT);
-      if (!operation.method().equals("GET") || !password.isMissingNode() || !audit.isMissingNode()) {
-        softly.assertThat(password.isBoolean() || password.isArray()).as("%s of %s", PASSWORD, operation).isTrue();
-        softly.assertThat(audit.toString().equals("false") || audit.isArray()).as("%s of %s", AUDIT, operation).isTrue();
+      if (!operation.method().equals("GET")
+          || !password.isMissingNode()
+          || !audit.isMissingNode()) {
+        softly
+            .assertThat(password.isBoolean() || password.isArray())
+            .as("%s of %s", PASSWORD, operation)
+            .isTrue();
+        softly
+            .assertThat(audit.toString().equals("false") || audit.isArray())
+            .as("%s of %s", AUDIT, operation)
+            .isTrue();
       }
     }
     softly.assertAll();
@@ -97,12 +105,25 @@ class DeclaredRulesTest {
     for (Operation operation : Contract.shipped().operations()) {
       RouteRules rules = rulesOf(operation);
       JsonNode password = operation.declared(PASSWORD);
-      softly.assertThat(rules.alwaysNeedsPassword()).as("%s", operation).isEqualTo(password.asBoolean());
+      softly
+          .assertThat(rules.alwaysNeedsPassword())
+          .as("%s", operation)
+          .isEqualTo(password.asBoolean());
       softly.assertThat(rules.sensitiveFields()).as("%s", operation).hasSize(password.size());
-      softly.assertThat(rules.auditKinds()).as("%s", operation).hasSize(operation.declared(AUDIT).size());
-      rules.sensitiveFields().forEach(field -> softly.assertThat(operation.fields()).as("%s", operation).contains(field.name()));
+      softly
+          .assertThat(rules.auditKinds())
+          .as("%s", operation)
+          .hasSize(operation.declared(AUDIT).size());
+      rules
+          .sensitiveFields()
+          .forEach(
+              field ->
+                  softly.assertThat(operation.fields()).as("%s", operation).contains(field.name()));
       if (password.asBoolean() || password.isArray()) {
-        softly.assertThat(operation.declares(ProblemCode.PASSWORD_REQUIRED)).as("403 of %s", operation).isTrue();
+        softly
+            .assertThat(operation.declares(ProblemCode.PASSWORD_REQUIRED))
+            .as("403 of %s", operation)
+            .isTrue();
       }
     }
     softly.assertAll();
@@ -114,20 +135,26 @@ class DeclaredRulesTest {
     Scene.signUp(frontEnd);
     Map<String, String> sessions = oldSessions();
     List<Request> requests = new ArrayList<>();
-    Contract.shipped().operations().forEach(operation -> requests.addAll(sensitiveRequests(operation)));
+    Contract.shipped()
+        .operations()
+        .forEach(operation -> requests.addAll(sensitiveRequests(operation)));
     if (isWaitingDay) {
       frontEnd.cluster().isOnWaitingDay(Duration.ofHours(20));
       // Nobody can enrol yet, and that is said first.
-      requests.removeIf(it -> it.method().equals("PUT") && it.url().encodedPath().equals("/v1/second-factor"));
+      requests.removeIf(
+          it -> it.method().equals("PUT") && it.url().encodedPath().equals("/v1/second-factor"));
     }
     int rows = frontEnd.cluster().rows().size();
 
     for (Request request : requests) {
       for (Map.Entry<String, String> session : sessions.entrySet()) {
         softly
-            .assertThat(answer(request.newBuilder().header("Authorization", "Bearer " + session.getValue())))
+            .assertThat(
+                answer(
+                    request.newBuilder().header("Authorization", "Bearer " + session.getValue())))
             .as("%s %s as %s", request.method(), request.url(), session.getKey())
-            .isEqualTo(session.getKey().equals(TABLET) ? "403 NOT_ALLOWED" : "403 PASSWORD_REQUIRED");
+            .isEqualTo(
+                session.getKey().equals(TABLET) ? "403 NOT_ALLOWED" : "403 PASSWORD_REQUIRED");
       }
     }
 
@@ -145,8 +172,12 @@ class DeclaredRulesTest {
         Map<Operation, List<Request>> examples = new LinkedHashMap<>();
         for (Operation operation : Contract.shipped().operations()) {
           // No example can have a valid code, so SecondFactorTest checks those entries.
-if (operation.method().equals(method) && !operation.declared(AUDIT).isMissingNode() && !operation.path().contains("/second-factor")) {
-            examples.put(operation, Sample.of(operation).stream().flatMap(it -> allowedRequest(it).stream()).toList());
+          if (operation.method().equals(method)
+              && !operation.declared(AUDIT).isMissingNode()
+              && !operation.path().contains("/second-factor")) {
+            examples.put(
+                operation,
+                Sample.of(operation).stream().flatMap(it -> allowedRequest(it).stream()).toList());
           }
         }
         for (Map.Entry<Operation, List<Request>> example : examples.entrySet()) {
@@ -161,7 +192,7 @@ if (operation.method().equals(method) && !operation.declared(AUDIT).isMissingNod
     Set<String> written = new TreeSet<>();
     for (Request request : requests) {
       giveSomethingToChange(operation, request);
-written.addAll(kindsWrittenBy(request));
+      written.addAll(kindsWrittenBy(request));
     }
     List<String> declared = rulesOf(operation).auditKinds().stream().map(Enum::name).toList();
     softly.assertThat(declared).as("declared entries of %s", operation).containsAll(written);
@@ -177,10 +208,11 @@ written.addAll(kindsWrittenBy(request));
     FakeCluster cluster = frontEnd.cluster();
     String last = request.url().pathSegments().get(request.url().pathSize() - 1);
     switch (operation.toString().replace("/v1/restaurants/{restaurantId}", "")) {
-      
       case "PUT /v1/settings" -> cluster.force(new ChangeSettings(null, null, true, null));
-      case "PUT /staff/{name}", "DELETE /staff/{name}" -> cluster.force(new SetStaffRole(FakeCluster.RESTAURANT, last, StaffRole.COOK));
-      case "DELETE /tablets/{tabletId}" -> cluster.force(new PairTablet(last, FakeCluster.RESTAURANT, "Counter", 1));
+      case "PUT /staff/{name}", "DELETE /staff/{name}" ->
+          cluster.force(new SetStaffRole(FakeCluster.RESTAURANT, last, StaffRole.COOK));
+      case "DELETE /tablets/{tabletId}" ->
+          cluster.force(new PairTablet(last, FakeCluster.RESTAURANT, "Counter", 1));
       default -> {}
     }
   }
@@ -192,7 +224,8 @@ written.addAll(kindsWrittenBy(request));
             .filter(entry -> entry.caller().expected(sample).equals(Caller.SUCCESS))
             .sorted(Comparator.comparing(entry -> !entry.caller().roles().contains("OPERATOR")))
             .toList();
-    if (allowed.isEmpty()) { return Optional.empty();
+    if (allowed.isEmpty()) {
+      return Optional.empty();
     }
     Scene scene = new Scene(frontEnd, ++scenes);
     scene.prepare(sample, false);
@@ -202,12 +235,15 @@ written.addAll(kindsWrittenBy(request));
       request.header(headers.get(i), headers.get(i + 1));
     }
     return Optional.of(request.build());
-}
+  }
 
-private List<String> kindsWrittenBy(Request request) throws IOException {
-Person site = Person.withCredential(frontEnd);
+  private List<String> kindsWrittenBy(Request request) throws IOException {
+    Person site = Person.withCredential(frontEnd);
     List<String> before = site.ids("/v1/record?limit=10");
-    softly.assertThat(answer(request.newBuilder())).as("%s %s", request.method(), request.url()).startsWith("2");
+    softly
+        .assertThat(answer(request.newBuilder()))
+        .as("%s %s", request.method(), request.url())
+        .startsWith("2");
     List<String> kinds = new ArrayList<>();
     for (JsonNode entry : done(site.get("/v1/record?limit=10")).path("items")) {
       if (!before.contains(entry.path("id").asText())) {
@@ -234,28 +270,41 @@ Person site = Person.withCredential(frontEnd);
 
   private static Request withOnly(String field, Request example) {
     if (example.method().equals("GET")) {
-      return example.newBuilder().url(example.url().newBuilder().query(field + "=x").build()).build();
+      return example
+          .newBuilder()
+          .url(example.url().newBuilder().query(field + "=x").build())
+          .build();
     }
     String body = Json.text(Map.of(field, field.endsWith("Ids") ? List.of("x") : "x"));
-    return example.newBuilder().method(example.method(), RequestBody.create(body, RunningFrontEnd.JSON)).build();
+    return example
+        .newBuilder()
+        .method(example.method(), RequestBody.create(body, RunningFrontEnd.JSON))
+        .build();
   }
 
   /** All are an hour old, and have just been renewed without a password. */
   private Map<String, String> oldSessions() {
     Map<String, String> sessions = new LinkedHashMap<>();
-    for (String name : List.of(Scene.OPERATOR, Scene.OWNER, Scene.MANAGER, Scene.COOK, Scene.ANN, Scene.COURIER)) {
+    for (String name :
+        List.of(Scene.OPERATOR, Scene.OWNER, Scene.MANAGER, Scene.COOK, Scene.ANN, Scene.COURIER)) {
       sessions.put(name, logIn(name, ""));
     }
-    sessions.put("an operator with the old flag", logIn(Scene.OPERATOR, ",'reauthentication':true"));
-    sessions.put("an operator who declines the old flag", logIn(Scene.OPERATOR, ",'reauthentication':false"));
-    String ofPreviousRelease = withoutTimeOfAuthentication(sessions.get(Scene.OPERATOR));
+    sessions.put(
+        "an operator with the old flag", logIn(Scene.OPERATOR, ",'reauthentication':true"));
+    sessions.put(
+        "an operator who declines the old flag",
+        logIn(Scene.OPERATOR, ",'reauthentication':false"));
+    String ofPreviousRelease = withoutTimeOfAuthentication(logIn(Scene.OPERATOR, ""));
     sessions.put("an operator's session of the previous release", ofPreviousRelease);
     HttpAnswer paired =
         Person.account(frontEnd, Scene.OWNER, Role.RESTAURANT)
             .post("/v1/restaurants/" + FakeCluster.RESTAURANT + "/tablets", "{'name':'Counter'}");
     frontEnd.skipMillis(Duration.ofHours(1).toMillis());
     sessions.replaceAll(
-        (name, session) -> done(frontEnd.put("/v1/sessions", "{}", "Authorization", "Bearer " + session)).path("session").asText());
+        (name, session) ->
+            done(frontEnd.put("/v1/sessions", "{}", "Authorization", "Bearer " + session))
+                .path("session")
+                .asText());
     sessions.put("the previous release's session without a renewal", ofPreviousRelease);
     sessions.put(TABLET, done(paired).path("session").asText());
     return sessions;
@@ -267,7 +316,8 @@ Person site = Person.withCredential(frontEnd);
   }
 
   private String withoutTimeOfAuthentication(String token) {
-    SessionSigner.Verdict verdict = new SessionSigner(RunningFrontEnd.KEY).verify(token, frontEnd.nowMillis());
+    SessionSigner.Verdict verdict =
+        new SessionSigner(RunningFrontEnd.KEY).verify(token, frontEnd.nowMillis());
     Session session = ((SessionSigner.Verdict.Valid) verdict).session();
     ObjectNode fields = Json.mapper().valueToTree(session);
     assertThat(fields.remove("authenticatedAtMillis")).isNotNull();
@@ -278,13 +328,17 @@ Person site = Person.withCredential(frontEnd);
     try (Response response = frontEnd.uncheckedClient().newCall(request.build()).execute()) {
       return response.isSuccessful()
           ? Integer.toString(response.code())
-          : response.code() + " " + Json.mapper().readTree(response.body().string()).path("code").asText();
+          : response.code()
+              + " "
+              + Json.mapper().readTree(response.body().string()).path("code").asText();
     }
   }
 
   private static RouteRules rulesOf(Operation operation) {
     return OpenApiRoute.ALL.values().stream()
-        .filter(route -> route.method().equals(operation.method()) && route.path().equals(operation.path()))
+        .filter(
+            route ->
+                route.method().equals(operation.method()) && route.path().equals(operation.path()))
         .findFirst()
         .orElseThrow()
         .rules();

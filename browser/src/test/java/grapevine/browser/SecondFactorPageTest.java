@@ -103,6 +103,14 @@ class SecondFactorPageTest {
     pass(Duration.ofMillis(AppSecret.STEP_MILLIS));
     browser.type("#second-factor-code", codeOf(newPhone), Keys.ENTER);
     browser.awaitText(".who", "Olga");
+
+    browser.visit(home + "/kitchen#/account");
+    browser.click("#new-recovery-codes", "dialog .main");
+    assertThat(browser.property("#recovery-codes", "value")).hasLineCount(10).doesNotContain(codes);
+    browser.click("#codes-saved");
+    browser.awaitText("#second-factor-said", "You have new recovery codes.");
+    browser.click("#turn-off-factor", "dialog .main");
+    browser.find("#turn-on-factor");
   }
 
   @Test

@@ -36,9 +36,12 @@ public final class AccountSecurity {
   /**
    * Renews the session, so that for ten minutes no call throws {@code PASSWORD_REQUIRED}. A request
    * that was refused with that code has changed nothing, and can be sent again.
- *
- * @return the answer, which says when the login ends
- */ public Response confirmPassword(String password, @Nullable String code) { return grapevine.exchange(Request.put("/v1/sessions").withJson(body(password, code).toString()));
+   *
+   * @return the answer, which says when the login ends
+   */
+  public Response confirmPassword(String password, @Nullable String code) {
+    return grapevine.exchange(
+        Request.put("/v1/sessions").withJson(body(password, code).toString()));
   }
 
   /**

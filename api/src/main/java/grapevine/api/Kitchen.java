@@ -99,7 +99,8 @@ public final class Kitchen {
   /** Decides that. It needs a {@linkplain AccountSecurity#confirmPassword recent password}. */
   public void requireSecondFactorOfManagers(boolean isRequired) {
     grapevine.send(
-        Request.put(secondFactor()).withJson(body().put("requiredOfManagers", isRequired).toString()));
+        Request.put(secondFactor())
+            .withJson(body().put("requiredOfManagers", isRequired).toString()));
   }
 
   private String secondFactor() {

@@ -36,13 +36,16 @@ class AccountSecurityTest {
     cluster.first.enqueue(TwoFrontEnds.lost());
     cluster.second.enqueue(problem(403, "CODE_REQUIRED"));
 
-    assertThatThrownBy(() -> cluster.user.logIn("Ann", "pass word")).hasMessageContaining("(CODE_REQUIRED)");
+    assertThatThrownBy(() -> cluster.user.logIn("Ann", "pass word"))
+        .hasMessageContaining("(CODE_REQUIRED)");
   }
 
   @Test
-  void a_new_password_that_is_called_again_has_its_first_key_and_keeps_the_new_session() throws Exception {
+  void a_new_password_that_is_called_again_has_its_first_key_and_keeps_the_new_session()
+      throws Exception {
     logIn(cluster.user);
-    for (MockWebServer server : List.of(cluster.first, cluster.second, cluster.first, cluster.second)) {
+    for (MockWebServer server :
+        List.of(cluster.first, cluster.second, cluster.first, cluster.second)) {
       server.enqueue(problem(504, "OUTCOME_UNKNOWN"));
     }
     AccountSecurity security = cluster.user.security();
@@ -82,7 +85,8 @@ class AccountSecurityTest {
   }
 
   @Test
-  void a_program_with_the_ended_session_does_not_remove_the_new_one_from_their_file(@TempDir Path folder) throws Exception {
+  void a_program_with_the_ended_session_does_not_remove_the_new_one_from_their_file(
+      @TempDir Path folder) throws Exception {
     ConnectionSettings settings =
         ConnectionSettings.of(TwoFrontEnds.url(cluster.first))
             .withTimeout(TwoFrontEnds.PATIENCE)
@@ -116,7 +120,9 @@ class AccountSecurityTest {
   }
 
   private static MockResponse session(String token) {
-    return json(200, "{\"session\":\"" + token + "\"}").addHeader("Grapevine-Guest", "guest-1").build();
+    return json(200, "{\"session\":\"" + token + "\"}")
+        .addHeader("Grapevine-Guest", "guest-1")
+        .build();
   }
 
   private static MockResponse problem(int status, String code) {

@@ -1,5 +1,4 @@
 package grapevine.browser;
-import org.openqa.selenium.Keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -14,6 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.openqa.selenium.Keys;
 
 /** A paired tablet in a real browser. The owner is Karim, and Noor cooks. */
 @NullMarked
@@ -102,8 +102,12 @@ class TabletPageTest {
 
   @Test
   void the_kitchen_cooks_the_rest_until_the_owner_decides_a_removal_under_money() {
-    String twoPizzas = "{'restaurantId':'%s','paymentMethod':'CASH','lines':[{'itemId':'%s','quantity':2}]}";
-    String sale = shop.send("POST", "/v1/counter-orders", twoPizzas.formatted(shop.id, shop.dish("Reine"))).path("id").asText();
+    String twoPizzas =
+        "{'restaurantId':'%s','paymentMethod':'CASH','lines':[{'itemId':'%s','quantity':2}]}";
+    String sale =
+        shop.send("POST", "/v1/counter-orders", twoPizzas.formatted(shop.id, shop.dish("Reine")))
+            .path("id")
+            .asText();
 
     browser.click(Workers.press(sale, "open"), Workers.pressOpened(sale, "shorten"));
     browser.type("[data-left='0']", "1", Keys.ENTER);

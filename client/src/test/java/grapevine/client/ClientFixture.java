@@ -202,7 +202,8 @@ public final class ClientFixture implements BeforeEachCallback, AfterEachCallbac
     UserTerminal terminal =
         new UserTerminal(
             input,
-            () -> typed == null ? LineSource.of(input) : typed, typed != null,
+            () -> typed == null ? LineSource.of(input) : typed,
+            typed != null,
             screen,
             Map.of("GRAPEVINE_FRONT_ENDS", frontEnds, "HOME", folder.get().toString()),
             new WaitIndicator(screen.err(), false));

@@ -138,7 +138,10 @@ class CommandsTest extends ClientTestBase {
   @Test
   void a_cancellation_that_waits_for_a_manager_says_that_the_sale_still_counts() throws Exception {
     client.becomeGuest();
-    String order = ApiBodies.ORDER.replace("PLACED", "CANCELLED").replaceFirst("\\{", "{\"authors\":{\"saleStands\":true},");
+    String order =
+        ApiBodies.ORDER
+            .replace("PLACED", "CANCELLED")
+            .replaceFirst("\\{", "{\"authors\":{\"saleStands\":true},");
     client.first.enqueue(ClientFixture.json(202, order).build());
 
     assertThat(client.runFirst("cancel", "o-77")).isEqualTo(8);

@@ -31,11 +31,13 @@ class PasswordAndCodeTest extends ClientTestBase {
     Files.createDirectories(Objects.requireNonNull(client.session.getParent()));
     Files.writeString(client.session, "{\"version\":1,\"guest\":\"guest-1\"}");
     client.respond("{\"session\":\"old\"}");
-    assertThat(client.run(ClientFixture.url(client.first), "pass word\n", "login", "Ann", "--json")).isZero();
+    assertThat(client.run(ClientFixture.url(client.first), "pass word\n", "login", "Ann", "--json"))
+        .isZero();
   }
 
   @Test
-  void a_refused_request_is_repeated_with_its_key_after_the_password_and_the_code() throws Exception {
+  void a_refused_request_is_repeated_with_its_key_after_the_password_and_the_code()
+      throws Exception {
     client.typed = new TypedAnswers("pass word", "111111", "222 222");
     refuse("PASSWORD_REQUIRED", "CODE_REQUIRED", "CODE_WRONG");
     client.respond(NEW_SESSION, "{\"name\":\"Bob\"}");
@@ -43,7 +45,8 @@ class PasswordAndCodeTest extends ClientTestBase {
     assertThat(client.runFirst("account", "delete", "Bob", "--key", "k1")).isZero();
 
     List<RecordedRequest> sent = sent();
-    assertThat(sent).extracting(PasswordAndCodeTest::summary)
+    assertThat(sent)
+        .extracting(PasswordAndCodeTest::summary)
         .containsExactly(
             "old DELETE /v1/accounts/Bob ",
             "old PUT /v1/sessions {'password':'pass word'}",
@@ -67,10 +70,13 @@ class PasswordAndCodeTest extends ClientTestBase {
   }
 
   @Test
-  void a_script_is_told_to_log_in_again_and_its_input_is_not_taken_for_a_password() throws Exception {
+  void a_script_is_told_to_log_in_again_and_its_input_is_not_taken_for_a_password()
+      throws Exception {
     refuse("PASSWORD_REQUIRED");
 
-    int exitCode = client.run(ClientFixture.url(client.first), "next line\n", "account", "delete", "Bob", "--json");
+    int exitCode =
+        client.run(
+            ClientFixture.url(client.first), "next line\n", "account", "delete", "Bob", "--json");
 
     assertThat(exitCode).isEqualTo(4);
     assertThat(client.out).contains("\"code\":\"PASSWORD_REQUIRED\"");
@@ -86,7 +92,8 @@ class PasswordAndCodeTest extends ClientTestBase {
     assertThat(client.errText).contains("Add --code CODE");
 
     client.respond(NEW_SESSION);
-    assertThat(client.run(url, "pass word\n", "login", "Ann", "--code", "123456", "--json")).isZero();
+    assertThat(client.run(url, "pass word\n", "login", "Ann", "--code", "123456", "--json"))
+        .isZero();
     assertThat(summary(sent().get(1))).endsWith("'password':'pass word','code':'123456'}");
   }
 
@@ -104,10 +111,13 @@ class PasswordAndCodeTest extends ClientTestBase {
   @Test
   void a_new_password_whose_answers_were_lost_is_finished_by_its_key() throws Exception {
     Path next = Files.writeString(folder.resolve("new"), "other words\n");
-    String[] change = {"account", "password", "--new-password-file", next.toString(), "--key", "k1"};
+    String[] change = {
+      "account", "password", "--new-password-file", next.toString(), "--key", "k1"
+    };
     String url = ClientFixture.url(client.first);
     for (int round = 0; round < 2; round++) {
-      client.first.enqueue(new MockResponse.Builder().onResponseStart(new SocketEffect.CloseSocket()).build());
+      client.first.enqueue(
+          new MockResponse.Builder().onResponseStart(new SocketEffect.CloseSocket()).build());
     }
     assertThat(client.run(url, "pass word\n", change)).isEqualTo(7);
 
@@ -117,14 +127,17 @@ class PasswordAndCodeTest extends ClientTestBase {
          {"kind":"TABLET","id":"t-1","name":"Bar","restaurantId":"vine"}]}""");
     assertThat(client.run(url, "pass word\n", change)).isZero();
 
-    assertThat(client.out).contains("email address: thief@example.test", "tablet: Bar at vine", "keep-email");
-    assertThat(sent()).extracting(PasswordAndCodeTest::summary)
+    assertThat(client.out)
+        .contains("email address: thief@example.test", "tablet: Bar at vine", "keep-email");
+    assertThat(sent())
+        .extracting(PasswordAndCodeTest::summary)
         .containsOnly("old PUT /v1/password {'oldPassword':'pass word','password':'other words'}");
     assertThat(Files.readString(client.session)).contains("\"new\"").doesNotContain("\"old\"");
   }
 
   @Test
-  void turning_the_second_factor_on_shows_a_readable_qr_code_and_survives_a_typing_error() throws Exception {
+  void turning_the_second_factor_on_shows_a_readable_qr_code_and_survives_a_typing_error()
+      throws Exception {
     client.colour = true;
     client.typed = new TypedAnswers("111111", "222222");
     client.respond(SECRET);
@@ -136,18 +149,21 @@ class PasswordAndCodeTest extends ClientTestBase {
     assertThat(client.err).contains("Secret: JBSWY3DPEHPK3PXP", URI);
     assertThat(scanned(client.err)).isEqualTo(URI);
     assertThat(client.out).contains("abcd-efgh");
-    assertThat(summary(sent().get(2))).isEqualTo("old PUT /v1/second-factor {'secret':'JBSWY3DPEHPK3PXP','code':'222222'}");
+    assertThat(summary(sent().get(2)))
+        .isEqualTo("old PUT /v1/second-factor {'secret':'JBSWY3DPEHPK3PXP','code':'222222'}");
   }
 
   @Test
   void the_email_address_is_kept_by_naming_it() throws Exception {
     client.respond("{}");
     assertThat(client.runFirst("account", "keep-email", "ann@example.test")).isZero();
-    assertThat(summary(sent().get(0))).isEqualTo("old POST /v1/email/kept {'email':'ann@example.test'}");
+    assertThat(summary(sent().get(0)))
+        .isEqualTo("old POST /v1/email/kept {'email':'ann@example.test'}");
   }
 
   @Test
-  void wrong_arguments_for_the_second_factor_are_reported_before_anything_is_sent() throws Exception {
+  void wrong_arguments_for_the_second_factor_are_reported_before_anything_is_sent()
+      throws Exception {
     assertThat(client.runFirst("second-factor", "on")).as("no terminal").isEqualTo(2);
     assertThat(client.runFirst("second-factor", "on", "--code", "123456")).isEqualTo(2);
     assertThat(client.runFirst("second-factor", "require", "vine", "--of", "cooks")).isEqualTo(2);
@@ -180,12 +196,17 @@ class PasswordAndCodeTest extends ClientTestBase {
 
   private static String scanned(String output) throws Exception {
     List<String> rows =
-        output.lines().filter(line -> line.contains("[30;107m")).map(line -> line.replaceAll("\u001b\\[[0-9;]*m", "")).toList();
+        output
+            .lines()
+            .filter(line -> line.contains("[30;107m"))
+            .map(line -> line.replaceAll("\u001b\\[[0-9;]*m", ""))
+            .toList();
     int border = 4;
     BitMatrix modules = new BitMatrix(rows.get(0).length() - 2 * border);
     for (int y = 0; y < modules.getHeight(); y++) {
       for (int x = 0; x < modules.getWidth(); x++) {
-        if ((y % 2 == 0 ? "▀█" : "▄█").indexOf(rows.get((y + border) / 2).charAt(x + border)) >= 0) {
+        if ((y % 2 == 0 ? "▀█" : "▄█").indexOf(rows.get((y + border) / 2).charAt(x + border))
+            >= 0) {
           modules.set(x, y);
         }
       }

@@ -1,8 +1,5 @@
 package grapevine.database;
 
-import grapevine.ordering.secondfactor.CountWrongCode;
-import grapevine.ordering.secondfactor.UseCode;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
@@ -18,6 +15,8 @@ import grapevine.ordering.Query;
 import grapevine.ordering.accounts.EndSession;
 import grapevine.ordering.execution.OrderingState;
 import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.secondfactor.CountWrongCode;
+import grapevine.ordering.secondfactor.UseCode;
 import grapevine.ordering.state.RowsOnDisk;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Payload;
@@ -67,7 +66,8 @@ class ConcurrentOperationsTest {
     List<Class<? extends Operation>> without = new ArrayList<>(OperationKinds.all());
     without.removeIf(ConcurrentOperationsTest::hasRule);
     assertThat(without)
-        .as("neither forced nor indexed; only the end of a session and the attempts at a code are found by their call ids")
+        .as(
+            "neither forced nor indexed; only the end of a session and the attempts at a code are found by their call ids")
         .containsExactlyInAnyOrder(EndSession.class, UseCode.class, CountWrongCode.class);
   }
 

@@ -1,9 +1,8 @@
 package grapevine.database;
-import grapevine.ordering.audit.RecordAction;
-import grapevine.ordering.office.AuditedAction;
 
 import grapevine.common.security.SecretBox;
 import grapevine.ordering.Operation;
+import grapevine.ordering.audit.RecordAction;
 import grapevine.ordering.connections.BeginKeyChange;
 import grapevine.ordering.connections.FinishKeyChange;
 import grapevine.ordering.connections.MailServer;
@@ -12,6 +11,7 @@ import grapevine.ordering.connections.SetMailServer;
 import grapevine.ordering.connections.SetSafeguards;
 import grapevine.ordering.connections.SetStripeConnection;
 import grapevine.ordering.connections.StripeConnection;
+import grapevine.ordering.office.AuditedAction;
 import grapevine.ordering.office.RecordDateConfirmation;
 import grapevine.ordering.office.RecordKitDownload;
 import java.util.List;
@@ -58,10 +58,14 @@ final class ConnectionKinds {
         RecordAction.class,
         (some, call) ->
             new RecordAction(
-                "action" + some.below(3), null, some.below(100),
-                AuditedAction.of(AuditedAction.Kind.STRIPE_ACCOUNT_SET, null, "r" + some.below(2), null),
+                "action" + some.below(3),
+                null,
+                some.below(100),
+                AuditedAction.of(
+                    AuditedAction.Kind.STRIPE_ACCOUNT_SET, null, "r" + some.below(2), null),
                 null));
-    all.put( RecordKitDownload.class,
+    all.put(
+        RecordKitDownload.class,
         (some, call) -> new RecordKitDownload("download" + some.below(3), null, some.below(100)));
     all.put(
         SetStripeConnection.class,

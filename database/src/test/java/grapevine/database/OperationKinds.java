@@ -192,7 +192,7 @@ final class OperationKinds {
     ErasureKinds.addTo(all);
     ProviderKinds.addTo(all);
     TabletKinds.addTo(all);
-SecondFactorKinds.addTo(all);
+    SecondFactorKinds.addTo(all);
     return all;
   }
 

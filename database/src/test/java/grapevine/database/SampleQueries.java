@@ -101,7 +101,7 @@ final class SampleQueries {
     all.add(new Settings.GetSettings());
     all.add(new Connections.GetConnections());
     all.addAll(ContactKinds.queries());
-all.addAll(SecondFactorKinds.queries());
+    all.addAll(SecondFactorKinds.queries());
     all.addAll(WebhookKinds.queries());
     all.addAll(MailKinds.queries());
     all.addAll(ErasureKinds.queries());

@@ -1,23 +1,23 @@
 package grapevine.database;
 
+import grapevine.common.Hash128;
+import grapevine.common.security.SecretBox;
+import grapevine.ordering.Operation;
+import grapevine.ordering.Query;
+import grapevine.ordering.accounts.SecondFactor;
+import grapevine.ordering.accounts.SetSecondFactorRule;
 import grapevine.ordering.secondfactor.AccountNotice;
-import java.util.ArrayList;
-import grapevine.protocol.CallId;
 import grapevine.ordering.secondfactor.CountWrongCode;
 import grapevine.ordering.secondfactor.EnrolSecondFactor;
-import grapevine.common.Hash128;
+import grapevine.ordering.secondfactor.RemoveSecondFactor;
+import grapevine.ordering.secondfactor.ReplaceRecoveryCodes;
+import grapevine.ordering.secondfactor.SecondFactorQuery;
+import grapevine.ordering.secondfactor.UseCode;
+import grapevine.protocol.CallId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
-import grapevine.ordering.Operation;
-import grapevine.ordering.Query;
-import grapevine.ordering.secondfactor.RemoveSecondFactor;
-import grapevine.ordering.secondfactor.ReplaceRecoveryCodes;
-import grapevine.ordering.accounts.SecondFactor;
-import grapevine.ordering.secondfactor.SecondFactorQuery;
-import grapevine.common.security.SecretBox;
-import grapevine.ordering.accounts.SetSecondFactorRule;
-import grapevine.ordering.secondfactor.UseCode;
 
 /** How to make the operations of second factors, and the queries that show them. */
 @NullMarked
@@ -36,14 +36,19 @@ final class SecondFactorKinds {
         ReplaceRecoveryCodes.class,
         (some, call) ->
             new ReplaceRecoveryCodes(
-                account(some), List.of(some.pick(RECOVERY_CODES)), some.below(2), notice(some, call)));
+                account(some),
+                List.of(some.pick(RECOVERY_CODES)),
+                some.below(2),
+                notice(some, call)));
     all.put(
         RemoveSecondFactor.class,
-        (some, call) -> new RemoveSecondFactor(account(some), some.chance(0.5), notice(some, call)));
+        (some, call) ->
+            new RemoveSecondFactor(account(some), some.chance(0.5), notice(some, call)));
     all.put(
         SetSecondFactorRule.class,
         (some, call) -> new SetSecondFactorRule(some.pick(Universe.RESTAURANTS), some.chance(0.7)));
-    all.put(UseCode.class, (some, call) -> new UseCode(new Hash128(0, some.below(2)), some.millis()));
+    all.put(
+        UseCode.class, (some, call) -> new UseCode(new Hash128(0, some.below(2)), some.millis()));
     all.put(CountWrongCode.class, (some, call) -> new CountWrongCode(some.millis()));
   }
 

@@ -109,12 +109,17 @@ final class PublicApi {
     Authenticator authenticator = new Authenticator(guests, signer, nowMillis);
     SessionChecks sessions = new SessionChecks(nowMillis);
     OperatorPermissions operators = new OperatorPermissions(key);
-ClusterEndpointWrapper calls = new ClusterEndpointWrapper( loop, authenticator, sessions, operators,
+    ClusterEndpointWrapper calls =
+        new ClusterEndpointWrapper(
+            loop,
+            authenticator,
+            sessions,
+            operators,
             tokens,
             admission,
             streams.orders(),
             access.isPlayground());
-    
+
     Predicate<ApiRequest> isOfStaff = request -> authenticator.isOfStaff(request, sessions);
     Router router = new Router(requests, OpenApiRoute.ALL, isOfStaff);
     OpenDataQueries openData = new OpenDataQueries(loop.clock());

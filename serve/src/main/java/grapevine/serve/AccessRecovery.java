@@ -40,7 +40,8 @@ final class AccessRecovery {
       names = "--reset-second-factor",
       arity = "0..1",
       paramLabel = "USERNAME",
-      description = "remove a lost second factor, so that the password is enough to log in (default: for the only operator)")
+      description =
+          "remove a lost second factor, so that the password is enough to log in (default: for the only operator)")
   private @Nullable String secondFactorOf;
 
   boolean isAnyGiven() {
@@ -143,7 +144,8 @@ final class AccessRecovery {
         System.out.println(invitation);
         return;
       }
-      String name = given.isEmpty() ? onlyOperator(operators, "--reset-password", dataOption) : given;
+      String name =
+          given.isEmpty() ? onlyOperator(operators, "--reset-password", dataOption) : given;
       String link = api.newResetLink(name);
       System.out.println(
           "Open this link to choose a new password for " + name + ". It works once.");
@@ -153,17 +155,24 @@ final class AccessRecovery {
     }
   }
 
-  private static void resetSecondFactor(LocalApi api, String given, String dataOption) throws IOException {
+  private static void resetSecondFactor(LocalApi api, String given, String dataOption)
+      throws IOException {
     try {
-      String name = given.isEmpty() ? onlyOperator(api.operators(), "--reset-second-factor", dataOption) : given;
+      String name =
+          given.isEmpty()
+              ? onlyOperator(api.operators(), "--reset-second-factor", dataOption)
+              : given;
       api.resetSecondFactor(name);
-      System.out.println(name + " has no second factor now. Log in with the password alone, and set up a new one.");
+      System.out.println(
+          name
+              + " has no second factor now. Log in with the password alone, and set up a new one.");
     } catch (IOException e) {
       throw failure("The second factor is not reset", e, api, given);
     }
   }
 
-  private static ServeFailure failure(String outcome, IOException cause, LocalApi api, String givenName) throws IOException {
+  private static ServeFailure failure(
+      String outcome, IOException cause, LocalApi api, String givenName) throws IOException {
     List<String> silent = api.status().silent();
     if (!silent.isEmpty() && !api.hasMajority()) {
       return new ServeFailure(
@@ -185,7 +194,8 @@ final class AccessRecovery {
     }
     if (names.size() > 1) {
       throw new ServeFailure(
-          "The shop has several operators: %s. Name one: grapevine serve %s 'USERNAME'%s" .formatted(String.join(", ", names), option, dataOption));
+          "The shop has several operators: %s. Name one: grapevine serve %s 'USERNAME'%s"
+              .formatted(String.join(", ", names), option, dataOption));
     }
     return names.get(0);
   }

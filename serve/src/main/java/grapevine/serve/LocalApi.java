@@ -1,6 +1,4 @@
 package grapevine.serve;
-import java.nio.charset.StandardCharsets;
-import java.net.URLEncoder;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.InvalidJsonException;
@@ -14,6 +12,8 @@ import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ReplicaCaller;
 import grapevine.replica.member.MemberClient;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
@@ -165,7 +165,7 @@ final class LocalApi {
     Request.Builder request =
         new Request.Builder().url(settings.localUrl() + path).header("Accept", "application/json");
     boolean isWrite = !method.equals("GET");
- if (isWrite || path.equals(CLUSTER)) {
+    if (isWrite || path.equals(CLUSTER)) {
       request.header("Grapevine-Credential", key.linkCredential());
     }
     if (isWrite) {

@@ -183,7 +183,8 @@ public final class ServeMain extends ShopCommand {
 
   private int recover(ShopDirectory directory) throws IOException, InterruptedException {
     if (!hasOnly(AccessRecovery.NAMES)) {
-      throw wrong("--revoke-kit, --reset-password and --reset-second-factor go only with --data and --save-kit");
+      throw wrong(
+          "--revoke-kit, --reset-password and --reset-second-factor go only with --data and --save-kit");
     }
     MachineSettings settings = settingsIn(directory);
     if (!directory.isInUse()) {

@@ -25,7 +25,8 @@ class ResetSecondFactorTest {
 
       assertThat(shop.run(1, "--data shop --reset-second-factor Nobody"))
           .contains("The second factor is not reset", "Without a name");
-      assertThat(shop.run(0, "--data shop --reset-second-factor")).contains("has no second factor now");
+      assertThat(shop.run(0, "--data shop --reset-second-factor"))
+          .contains("has no second factor now");
 
       assertThat(logIn(shop)).contains("\"session\"");
     }
@@ -39,6 +40,8 @@ class ResetSecondFactorTest {
   }
 
   private static String logIn(BackedUpShop shop) throws Exception {
-    return Caller.stranger(shop).send("POST /v1/sessions", "{'name':'%s','password':'%s'}", NAME, Caller.PASSWORD).body();
+    return Caller.stranger(shop)
+        .send("POST /v1/sessions", "{'name':'%s','password':'%s'}", NAME, Caller.PASSWORD)
+        .body();
   }
 }

@@ -1,7 +1,7 @@
 package grapevine.api.internal;
-import java.util.Set;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Set;
 import okhttp3.HttpUrl;
 import okhttp3.RequestBody;
 
@@ -22,10 +22,15 @@ public record Call(
     RequestBody upload,
     boolean isDownload) {
 
-  private static final Set<String> LOGIN_AND_RENEWAL = Set.of("POST /v1/sessions", "PUT /v1/sessions");
+  private static final Set<String> LOGIN_AND_RENEWAL =
+      Set.of("POST /v1/sessions", "PUT /v1/sessions");
 
   private static final Set<String> REPLACING_THE_SESSION =
-      Set.of("PUT /v1/sessions", "PUT /v1/password", "POST /v1/sessions/others", "PUT /v1/second-factor");
+      Set.of(
+          "PUT /v1/sessions",
+          "PUT /v1/password",
+          "POST /v1/sessions/others",
+          "PUT /v1/second-factor");
 
   private Call(String method, String relative, JsonNode body, String idempotencyKey) {
     this(method, relative, body, idempotencyKey, null, null, false);

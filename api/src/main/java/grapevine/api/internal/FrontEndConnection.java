@@ -204,7 +204,8 @@ final class FrontEndConnection {
     if (shown.login() != null) {
       request.header("Authorization", "Bearer " + shown.login());
     }
-    if (shown.device() != null && (call.relative().equals(FrontEndFailover.SESSIONS) || call.replacesSession())) {
+    if (shown.device() != null
+        && (call.relative().equals(FrontEndFailover.SESSIONS) || call.replacesSession())) {
       request.header("Grapevine-Device", shown.device());
     }
     if (call.credential() != null) {

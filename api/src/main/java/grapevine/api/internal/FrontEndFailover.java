@@ -1,5 +1,4 @@
 package grapevine.api.internal;
-import java.util.UUID;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -7,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -80,7 +80,8 @@ public final class FrontEndFailover implements AutoCloseable {
    * @param code of the second factor; null for none
    */
   public Answer logIn(String name, String password, String code) {
-    ObjectNode body = JsonNodeFactory.instance.objectNode().put("name", name).put("password", password);
+    ObjectNode body =
+        JsonNodeFactory.instance.objectNode().put("name", name).put("password", password);
     if (code != null) {
       body.put("code", code);
     }
@@ -213,7 +214,8 @@ public final class FrontEndFailover implements AutoCloseable {
 
   /** Sends a call once and prints nothing, for answers that the client can do without. */
   public Optional<Answer> askQuietly(Call call) {
-    CallAttemptResult attempt = connection.attempt(urls.get(preferred), call, session.session().login());
+    CallAttemptResult attempt =
+        connection.attempt(urls.get(preferred), call, session.session().login());
     return attempt instanceof CallAttemptResult.Answered answered
         ? Optional.of(answered.answer())
         : Optional.empty();
@@ -303,8 +305,9 @@ public final class FrontEndFailover implements AutoCloseable {
   }
 
   /** Sends a call once. If the token or guest is refused, removes it and sends the call again. */
-  private CallAttemptResult attemptWithSession(HttpUrl frontEnd, Call call, String login, boolean lost) {
- CallAttemptResult attempt = connection.attempt(frontEnd, call, login);
+  private CallAttemptResult attemptWithSession(
+      HttpUrl frontEnd, Call call, String login, boolean lost) {
+    CallAttemptResult attempt = connection.attempt(frontEnd, call, login);
     if (attempt instanceof CallAttemptResult.Answered) {
       session.accepted();
     }
@@ -364,7 +367,7 @@ public final class FrontEndFailover implements AutoCloseable {
   }
 
   private static RequestFailed failure(Problem last, Call call, boolean lost) {
- if (lost && !call.isLoginOrRenewal()) {
+    if (lost && !call.isLoginOrRenewal()) {
       String detail =
           "The request may have been applied. Last response: "
               + last.title()

@@ -155,14 +155,19 @@ final class AccountCommand {
   @Command(
       name = "login",
       description = "Log in until you log out or the session expires, and show unread messages.",
-      footer = {"  grapevine login ann", "  grapevine login ann --password-file ann.txt --code 123456"})
+      footer = {
+        "  grapevine login ann",
+        "  grapevine login ann --password-file ann.txt --code 123456"
+      })
   static void login(
       @Parameters(
               index = "0",
               paramLabel = "NAME",
               description = "The account's name or confirmed email address.")
           String name,
-      @Mixin PasswordOptions password, @Mixin CodeOption code, @Mixin ApiCallMixin call) {
+      @Mixin PasswordOptions password,
+      @Mixin CodeOption code,
+      @Mixin ApiCallMixin call) {
     call.runAndAskMore(
         api -> api.logIn(name, password.read(call.terminal(), false), code.given()),
         api ->

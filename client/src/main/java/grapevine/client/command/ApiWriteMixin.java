@@ -1,9 +1,9 @@
 package grapevine.client.command;
-import grapevine.client.request.ExitCode;
 
 import grapevine.api.Request;
 import grapevine.client.command.JsonOption.TextFormatter;
 import grapevine.client.json.ApiResponse;
+import grapevine.client.request.ExitCode;
 import java.util.List;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;

@@ -109,7 +109,8 @@ final class ConnectionOptions {
     return new Connection(
         isTraced ? settings.withTrace(trace) : settings,
         terminal.waitDisplay(),
-        screen.region()::set, terminal::askSecret);
+        screen.region()::set,
+        terminal::askSecret);
   }
 
   private Path sessionPath(UserTerminal terminal) {

@@ -120,7 +120,8 @@ final class OrderCommands {
       @Option(names = "--reason", paramLabel = "TEXT", description = "The reason for cancelling.")
           String reason,
       @Mixin ApiWriteMixin call) {
-    Request request = Requests.move(order.id(), "cancel", new Requests.StatusChange(null, reason)); return call.writeOrWait(request, OrderText::answered);
+    Request request = Requests.move(order.id(), "cancel", new Requests.StatusChange(null, reason));
+    return call.writeOrWait(request, OrderText::answered);
   }
 
   @Command(

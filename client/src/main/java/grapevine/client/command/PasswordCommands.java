@@ -1,5 +1,4 @@
 package grapevine.client.command;
-import picocli.CommandLine.Parameters;
 
 import grapevine.api.Request;
 import grapevine.client.json.JsonCodec;
@@ -10,8 +9,11 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** The commands that end all of an account's sessions, and the answer to the question that follows. */
+/**
+ * The commands that end all of an account's sessions, and the answer to the question that follows.
+ */
 @NullMarked
 final class PasswordCommands {
   private record PasswordChange(String oldPassword, String password, @Nullable String code) {}
@@ -46,12 +48,15 @@ final class PasswordCommands {
           String next =
               newFile != null
                   ? PasswordOptions.fromFile(newFile, "new password")
-                  : PasswordOptions.asked(call.terminal(), "New password", true, "give --new-password-file");
+                  : PasswordOptions.asked(
+                      call.terminal(), "New password", true, "give --new-password-file");
           return api.sendWithCode(
-              code.given(), typed -> request.withJson(JsonCodec.write(new PasswordChange(old, next, typed))));
+              code.given(),
+              typed -> request.withJson(JsonCodec.write(new PasswordChange(old, next, typed))));
         },
         (screen, answer) ->
-            AccessText.toCheck(screen, "Your password is changed. You are logged out everywhere else.", answer));
+            AccessText.toCheck(
+                screen, "Your password is changed. You are logged out everywhere else.", answer));
   }
 
   @Command(
@@ -70,7 +75,8 @@ final class PasswordCommands {
           return api.sendWithCode(
               code.given(), typed -> request.withJson(JsonCodec.write(new Logout(secret, typed))));
         },
-        (screen, answer) -> AccessText.toCheck(screen, "You are logged out everywhere else.", answer));
+        (screen, answer) ->
+            AccessText.toCheck(screen, "You are logged out everywhere else.", answer));
   }
 
   @Command(
@@ -83,7 +89,8 @@ final class PasswordCommands {
         "A new password, and logging out everywhere else, ask for this."
       })
   static void keepEmail(
-      @Parameters(index = "0", paramLabel = "ADDRESS", description = "The account's address.") String address,
+      @Parameters(index = "0", paramLabel = "ADDRESS", description = "The account's address.")
+          String address,
       @Mixin ApiWriteMixin call) {
     call.confirm(
         Request.post("/v1/email/kept").withJson(JsonCodec.write("email", address)),

@@ -1,11 +1,11 @@
 package grapevine.client.command;
-import java.util.function.UnaryOperator;
 
 import grapevine.client.dialogue.LineSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Option;
 
 /**
@@ -50,7 +50,8 @@ final class PasswordOptions {
   static String asked(UserTerminal terminal, String label, boolean isNew, String remedy) {
     LineSource input = terminal.questions().get();
     UnaryOperator<String> answer =
-        question -> input.secret(question).orElseThrow(() -> new UsageException("no password: " + remedy));
+        question ->
+            input.secret(question).orElseThrow(() -> new UsageException("no password: " + remedy));
     String password = answer.apply(label + ": ");
     if (isNew && input.isEditor() && !password.equals(answer.apply(label + " again: "))) {
       throw new UsageException("the two passwords differ");

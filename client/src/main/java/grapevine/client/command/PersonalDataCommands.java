@@ -102,7 +102,8 @@ final class PersonalDataCommands {
           boolean isWhole,
       @Option(names = "--yes", description = "Do not ask for confirmation.") boolean isSure,
       @Mixin ErasurePoller wait,
-      @Mixin PasswordOptions password, @Mixin CodeOption code,
+      @Mixin PasswordOptions password,
+      @Mixin CodeOption code,
       @Mixin OptionalClusterKeyOption operator,
       @Mixin ApiWriteMixin call) {
     if (given("--account", account) != null && orders != null) {
@@ -131,10 +132,13 @@ final class PersonalDataCommands {
           boolean hasPassword = me != null || (isOwn && password.hasFile());
           String secret = hasPassword ? password.read(terminal, false) : null;
           Boolean whole = orders == null ? null : isWhole;
-          Request request = asOperator.apply(Request.post("/v1/erasures")).withKey(call.announceKey());
+          Request request =
+              asOperator.apply(Request.post("/v1/erasures")).withKey(call.announceKey());
           return api.sendWithCode(
               code.given(),
-              next -> request.withJson(JsonCodec.write(new ErasureRequest(secret, next, account, orders, whole))));
+              next ->
+                  request.withJson(
+                      JsonCodec.write(new ErasureRequest(secret, next, account, orders, whole))));
         });
   }
 

@@ -82,11 +82,12 @@ public final class RootCommand implements Runnable {
           new CommandEntry(AccountCommand.class, "account")
               .with("create", "list", "delete", "own")
               .with(PasswordCommands.class, "password", "logout-others", "keep-email")
-.with(PersonalDataCommands.class, "export", "erase", "erasure"),
+              .with(PersonalDataCommands.class, "export", "erase", "erasure"),
           new CommandEntry(AccountCommand.class, "login"),
           new CommandEntry(AccountCommand.class, "logout"),
           new CommandEntry(AccountCommand.class, "whoami"),
-new CommandEntry(SecondFactorCommand.class, "second-factor").with("status", "on", "secret", "recovery-codes", "off", "reset", "require"),
+          new CommandEntry(SecondFactorCommand.class, "second-factor")
+              .with("status", "on", "secret", "recovery-codes", "off", "reset", "require"),
           new CommandEntry(KitchenCommands.class, "kitchen"),
           new CommandEntry(DeliveryCommands.class, "courier"),
           new CommandEntry(KitchenCommands.class, "inbox"),

@@ -70,7 +70,8 @@ final class SecondFactorCommand {
     } else if (secretFile == null && code == null && call.terminal().canAsk()) {
       call.run(api -> enrolPerson(api, call), SecondFactorText::turnedOn);
     } else {
-      throw new UsageException("give both --secret-file and --code, or use a terminal and give neither");
+      throw new UsageException(
+          "give both --secret-file and --code, or use a terminal and give neither");
     }
   }
 
@@ -142,7 +143,8 @@ final class SecondFactorCommand {
         "On a machine of a shop, 'grapevine serve --reset-second-factor' does the same."
       })
   static void reset(
-      @Parameters(index = "0", paramLabel = "NAME", description = "The account's name.") String name,
+      @Parameters(index = "0", paramLabel = "NAME", description = "The account's name.")
+          String name,
       @Mixin OptionalClusterKeyOption operator,
       @Mixin ApiWriteMixin call) {
     call.confirm(
@@ -159,7 +161,8 @@ final class SecondFactorCommand {
         "  grapevine second-factor require RESTAURANT --of nobody"
       })
   static void require(
-      @Option(names = "--of", paramLabel = "WHOM", description = "managers or nobody.") @Nullable String whom,
+      @Option(names = "--of", paramLabel = "WHOM", description = "managers or nobody.")
+          @Nullable String whom,
       @Mixin RestaurantSettingMixin setting) {
     if (whom != null && !whom.matches("(?i)managers|nobody")) {
       throw new UsageException("--of must be managers or nobody");

@@ -1,6 +1,4 @@
 package grapevine.client.command;
-import java.util.function.UnaryOperator;
-import java.util.Optional;
 
 import grapevine.client.dialogue.LineSource;
 import grapevine.client.request.WaitIndicator;
@@ -17,9 +15,11 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * The input, screen and environment variables of the client process; tests substitute their own.
@@ -31,7 +31,9 @@ import java.util.function.Supplier;
  */
 public record UserTerminal(
     InputStream stdin,
-    Supplier<LineSource> input, Supplier<LineSource> questions, boolean inputIsTerminal,
+    Supplier<LineSource> input,
+    Supplier<LineSource> questions,
+    boolean inputIsTerminal,
     Screen screen,
     Map<String, String> environment,
     WaitIndicator waitDisplay) {
@@ -40,7 +42,13 @@ public record UserTerminal(
   private static final int WIDTH_MAX = 160;
 
   /** A terminal with one input for dialogues and for single questions. */
-  public UserTerminal(InputStream stdin, Supplier<LineSource> input, boolean inputIsTerminal, Screen screen, Map<String, String> environment, WaitIndicator waitDisplay) {
+  public UserTerminal(
+      InputStream stdin,
+      Supplier<LineSource> input,
+      boolean inputIsTerminal,
+      Screen screen,
+      Map<String, String> environment,
+      WaitIndicator waitDisplay) {
     this(stdin, input, input, inputIsTerminal, screen, environment, waitDisplay);
   }
 
@@ -63,11 +71,11 @@ public record UserTerminal(
             InstantSource.system());
     WaitIndicator waitDisplay = new WaitIndicator(screen.err(), isTerminal(2));
     waitDisplay.reportOnInterrupt();
-    
+
     return new UserTerminal(
         System.in,
         () -> open(terminalIn && terminalOut, environment),
- () -> open(terminalIn && (terminalOut || isTerminal(2)), environment),
+        () -> open(terminalIn && (terminalOut || isTerminal(2)), environment),
         terminalIn,
         screen,
         environment,
@@ -81,7 +89,8 @@ public record UserTerminal(
   /** The same terminal without colours. */
   public UserTerminal withoutColour() {
     Screen plain = screen.plain(screen.width());
-    return new UserTerminal(stdin, input, questions, inputIsTerminal, plain, environment, waitDisplay);
+    return new UserTerminal(
+        stdin, input, questions, inputIsTerminal, plain, environment, waitDisplay);
   }
 
   /** The same terminal, which opens its input only once, since each input reads ahead. */
@@ -89,7 +98,14 @@ public record UserTerminal(
     AtomicReference<LineSource> opened = new AtomicReference<>();
     UnaryOperator<Supplier<LineSource>> once =
         source -> () -> opened.updateAndGet(it -> it == null ? source.get() : it);
-    return new UserTerminal(stdin, once.apply(input), once.apply(questions), inputIsTerminal, screen, environment, waitDisplay);
+    return new UserTerminal(
+        stdin,
+        once.apply(input),
+        once.apply(questions),
+        inputIsTerminal,
+        screen,
+        environment,
+        waitDisplay);
   }
 
   /** Whether a person can be asked. A script's input is meant for something else. */

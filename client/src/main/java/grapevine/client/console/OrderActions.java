@@ -1,5 +1,4 @@
 package grapevine.client.console;
-import java.util.stream.Stream;
 
 import grapevine.api.GrapevineException;
 import grapevine.api.Request;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Runs the commands of a live view. If a write gets no response, this class remembers it, so that
@@ -122,7 +122,9 @@ final class OrderActions {
     // The board will not report what this answer has changed.
     String due = order.isFinal() ? "" : PaymentText.due(order, screen.formats());
     String progress = screen.good(OrderText.progress(screen.formats(), order));
-    return Stream.of(progress, due, PaymentText.stillCounts(order)).filter(line -> !line.isEmpty()).toList();
+    return Stream.of(progress, due, PaymentText.stillCounts(order))
+        .filter(line -> !line.isEmpty())
+        .toList();
   }
 
   List<String> write(Request request, Function<ApiResponse, List<String>> show) {

@@ -58,8 +58,8 @@ public record Order(
     long toCollectPence,
     boolean paid,
     long unpaidPence,
- Authors authors,
- boolean test)
+    Authors authors,
+    boolean test)
     implements Bill {
   private static final Set<String> CALLED_OFF = Set.of("REJECTED", "EXPIRED", "CANCELLED");
   private static final Set<String> COOKED =

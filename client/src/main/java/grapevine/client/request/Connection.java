@@ -1,6 +1,4 @@
 package grapevine.client.request;
-import java.util.function.Supplier;
-import java.util.function.Function;
 
 import grapevine.api.ConnectionSettings;
 import grapevine.api.Grapevine;
@@ -22,6 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Wraps the client library for the terminal: shows a wait indicator during requests, and returns
@@ -45,7 +45,11 @@ public final class Connection implements AutoCloseable {
    * @param onRegion is told the cluster's region by each response that names it
    * @param prompt is asked when a request needs a recent password, or a code
    */
-  public Connection(ConnectionSettings settings, WaitIndicator display, Consumer<Region> onRegion, SecretPrompt prompt) {
+  public Connection(
+      ConnectionSettings settings,
+      WaitIndicator display,
+      Consumer<Region> onRegion,
+      SecretPrompt prompt) {
     this.prompt = prompt;
     this.onRegion = onRegion;
     this.grapevine = Grapevine.connect(settings);
@@ -81,7 +85,9 @@ public final class Connection implements AutoCloseable {
 
   private void confirm(String password) {
     new CodePrompt(prompt)
-        .call(null, code -> display.during(() -> grapevine.security().confirmPassword(password, code)));
+        .call(
+            null,
+            code -> display.during(() -> grapevine.security().confirmPassword(password, code)));
   }
 
   /**

@@ -27,12 +27,16 @@ public final class AccessText {
     lines.addAll(screen.wrap("Check that you know each of these:"));
     entries.forEach(entry -> lines.addAll(screen.indented(2, describe(entry))));
     if (entries.stream().anyMatch(entry -> entry.kind().equals(EMAIL_ADDRESS))) {
-      lines.addAll(screen.wrap("Whoever reads that address's mail could reset your password. Keep it or remove it:"));
+      lines.addAll(
+          screen.wrap(
+              "Whoever reads that address's mail could reset your password. Keep it or remove it:"));
       lines.add("  grapevine account keep-email ADDRESS");
       lines.add("  grapevine api DELETE /v1/email");
     }
     if (entries.stream().anyMatch(entry -> !entry.kind().equals(EMAIL_ADDRESS))) {
-      lines.addAll(screen.wrap("Keep or remove people, tablets and webhooks on the kitchen's page, under Settings > Access, or in the office."));
+      lines.addAll(
+          screen.wrap(
+              "Keep or remove people, tablets and webhooks on the kitchen's page, under Settings > Access, or in the office."));
     }
     return lines;
   }

@@ -65,9 +65,10 @@ public final class PaymentText {
       lines.add("To pay: " + screen.money(order.toCollectPence()) + " " + atDoor(order));
     }
     if (!stillCounts(order).isEmpty()) {
- lines.add(stillCounts(order));
- }
- if (order.payment() != null) { if (order.payment().online().equals("RELEASED")) {
+      lines.add(stillCounts(order));
+    }
+    if (order.payment() != null) {
+      if (order.payment().online().equals("RELEASED")) {
         lines.add("The hold on the card has been released.");
       }
       if (order.payment().takenPence() > 0 && !order.payment().refunds().isEmpty()) {

@@ -39,10 +39,14 @@ public final class ProblemText {
           Map.entry(
               "NOT_ALLOWED",
               "See who you are with: grapevine whoami; log in with: grapevine login NAME"),
-          Map.entry("PASSWORD_REQUIRED", "Nothing was changed. This needs a password that was given in the last ten minutes. Log in again with 'grapevine login NAME', adding --code CODE if the account has a second factor, and repeat the command. If the command has --cluster-key, an operator's script can give that instead."),
- Map.entry("CODE_REQUIRED", "Add --code CODE, with the code from your authenticator app or a recovery code."),
- Map.entry("SECOND_FACTOR_REQUIRED", "Turn yours on with: grapevine second-factor on"),
- Map.entry("SESSION_INVALID", "Log in again with: grapevine login NAME"),
+          Map.entry(
+              "PASSWORD_REQUIRED",
+              "Nothing was changed. This needs a password that was given in the last ten minutes. Log in again with 'grapevine login NAME', adding --code CODE if the account has a second factor, and repeat the command. If the command has --cluster-key, an operator's script can give that instead."),
+          Map.entry(
+              "CODE_REQUIRED",
+              "Add --code CODE, with the code from your authenticator app or a recovery code."),
+          Map.entry("SECOND_FACTOR_REQUIRED", "Turn yours on with: grapevine second-factor on"),
+          Map.entry("SESSION_INVALID", "Log in again with: grapevine login NAME"),
           Map.entry("SESSION_EXPIRED", "Log in again with: grapevine login NAME"),
           Map.entry(
               "ACCOUNT_UNKNOWN", "Operators can list the accounts with: grapevine account list"),
@@ -56,9 +60,13 @@ public final class ProblemText {
 
   /** The server's detail for these tells a programmer the same as the advice, in HTTP's terms. */
   private static final Set<String> DETAIL_FOR_PROGRAMS =
-      Set.of("CODE_REQUIRED", "IDEMPOTENCY_KEY_REUSED",
+      Set.of(
+          "CODE_REQUIRED",
+          "IDEMPOTENCY_KEY_REUSED",
           "ITEM_UNKNOWN",
-          "NOT_ORDERABLE", "PASSWORD_REQUIRED", "PRICE_CHANGED",
+          "NOT_ORDERABLE",
+          "PASSWORD_REQUIRED",
+          "PRICE_CHANGED",
           "QUARTER_FULL",
           "RESTAURANT_UNKNOWN",
           "SESSION_EXPIRED",

@@ -14,7 +14,8 @@ public final class SecondFactorText {
   /** A restaurant's rule, as it is read and written. */
   public record Requirement(boolean requiredOfManagers) {}
 
-  private record Status(boolean enrolled, String enrolledAt, int recoveryCodesLeft, boolean required) {}
+  private record Status(
+      boolean enrolled, String enrolledAt, int recoveryCodesLeft, boolean required) {}
 
   private record RecoveryCodes(List<String> recoveryCodes) {}
 
@@ -50,7 +51,9 @@ public final class SecondFactorText {
 
   public static List<String> turnedOn(Screen screen, ApiResponse answer) {
     List<String> lines =
-        new ArrayList<>(AccessText.toCheck(screen, "Your second factor is on. You are logged out everywhere else.", answer));
+        new ArrayList<>(
+            AccessText.toCheck(
+                screen, "Your second factor is on. You are logged out everywhere else.", answer));
     lines.addAll(recoveryCodes(screen, answer));
     return lines;
   }

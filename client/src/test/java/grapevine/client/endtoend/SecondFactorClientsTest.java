@@ -48,8 +48,10 @@ class SecondFactorClientsTest {
     String secret = json(run(0, "second-factor", "secret", "--json")).path("secret").asText();
     String file = Files.writeString(folder.resolve("secret"), secret).toString();
     JsonNode recoveryCodes =
-        json(run(0, "second-factor", "on", "--secret-file", file, "--code", code(secret), "--json")).path("recoveryCodes");
-    assertThat(run(0, "second-factor", "status")).contains("On since", "left: " + recoveryCodes.size());
+        json(run(0, "second-factor", "on", "--secret-file", file, "--code", code(secret), "--json"))
+            .path("recoveryCodes");
+    assertThat(run(0, "second-factor", "status"))
+        .contains("On since", "left: " + recoveryCodes.size());
 
     cluster.skipTimeOfDay(NO_LONGER_RECENT);
     run(4, "account", "create", "Deputy", "--role", "operator");
@@ -61,7 +63,14 @@ class SecondFactorClientsTest {
 
     run(0, "account", "logout-others", "--code", recoveryCodes.get(0).asText());
     String next = Files.writeString(folder.resolve("new"), NEW_PASSWORD).toString();
-    run(0, "account", "password", "--new-password-file", next, "--code", recoveryCodes.get(1).asText());
+    run(
+        0,
+        "account",
+        "password",
+        "--new-password-file",
+        next,
+        "--code",
+        recoveryCodes.get(1).asText());
     assertThat(run(0, "whoami")).contains("Sam, operator");
 
     run(0, "logout");
@@ -84,8 +93,17 @@ class SecondFactorClientsTest {
     Map<String, String> environment =
         Map.of("GRAPEVINE_FRONT_ENDS", cluster.frontEnd(1), "XDG_STATE_HOME", folder.toString());
     try (Tmux terminal =
-        Tmux.runInto(output, environment, "api", "POST", "/v1/links", "{\"purpose\": \"OPERATOR\"}",
-            "--session", session.toString(), "--timeout", "60")) {
+        Tmux.runInto(
+            output,
+            environment,
+            "api",
+            "POST",
+            "/v1/links",
+            "{\"purpose\": \"OPERATOR\"}",
+            "--session",
+            session.toString(),
+            "--timeout",
+            "60")) {
       terminal.awaitPrompt("your password:");
       terminal.enter(PASSWORD);
       terminal.awaitPrompt("a recovery code:");
@@ -99,7 +117,9 @@ class SecondFactorClientsTest {
   @Test
   void a_program_goes_on_with_each_new_session() throws Exception {
     try (Grapevine owner = loggedIn("Olga", "RESTAURANT", folder.resolve("olga.json"))) {
-      owner.send(asOperator(Request.put("/v1/restaurants/{id}/owner", RESTAURANT), Map.of("account", "Olga")));
+      owner.send(
+          asOperator(
+              Request.put("/v1/restaurants/{id}/owner", RESTAURANT), Map.of("account", "Olga")));
       AccountSecurity security = owner.security();
       String secret = security.newSecret().secret();
       List<String> codes = security.turnOnSecondFactor(secret, code(secret));
@@ -130,8 +150,13 @@ class SecondFactorClientsTest {
   private static Grapevine loggedIn(String name, String role, Path session) {
     Grapevine user =
         Grapevine.connect(
-            ConnectionSettings.of(cluster.frontEnd(1)).withTimeout(Duration.ofMinutes(1)).withSessionFile(session));
-    user.send(asOperator(Request.post("/v1/accounts"), Map.of("name", name, "password", PASSWORD, "role", role)));
+            ConnectionSettings.of(cluster.frontEnd(1))
+                .withTimeout(Duration.ofMinutes(1))
+                .withSessionFile(session));
+    user.send(
+        asOperator(
+            Request.post("/v1/accounts"),
+            Map.of("name", name, "password", PASSWORD, "role", role)));
     user.logIn(name, PASSWORD);
     return user;
   }

@@ -49,7 +49,8 @@ final class Tmux implements AutoCloseable {
   }
 
   /** The same with the standard output in a file. */
-  static Tmux runInto(Path output, Map<String, String> environment, String... arguments) throws IOException {
+  static Tmux runInto(Path output, Map<String, String> environment, String... arguments)
+      throws IOException {
     return start(80, script(environment, " > " + quoted(output.toString()), arguments));
   }
 
@@ -74,7 +75,8 @@ final class Tmux implements AutoCloseable {
     return tmux;
   }
 
-  private static String script(Map<String, String> environment, String redirection, String... arguments) {
+  private static String script(
+      Map<String, String> environment, String redirection, String... arguments) {
     StringBuilder script = new StringBuilder("#!/bin/sh\nexport LC_ALL=C.UTF-8\n");
     environment.forEach(
         (name, value) ->
@@ -93,7 +95,8 @@ final class Tmux implements AutoCloseable {
     // Only the client handles Ctrl-C; the script continues and prints the exit code.
     return script
         .append("trap : INT\n")
-        .append(String.join(" ", words)).append(redirection)
+        .append(String.join(" ", words))
+        .append(redirection)
         .append("\necho ended with $?\n")
         .append("stty -a | grep -q ' echo ' && stty -a | grep -q ' icanon ' && echo sane\n")
         .append("exec cat >/dev/null\n")

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Wraps each update that implements {@link GrantsAccess} in a {@link GrantAccess}, which records
- * who granted the entry.  {@link ApiCallContext#force}
- * passes every forced update through this class, so no endpoint can forget it.
+ * who granted the entry. {@link ApiCallContext#force} passes every forced update through this
+ * class, so no endpoint can forget it.
  */
 @NullMarked
 public final class GrantWrapper {

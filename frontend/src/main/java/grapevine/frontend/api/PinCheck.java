@@ -1,16 +1,16 @@
 package grapevine.frontend.api;
-import org.jspecify.annotations.Nullable;
-import grapevine.ordering.orders.Order;
 
 import grapevine.common.Hash128;
 import grapevine.common.security.GuestIdSigner;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.ForcedResult;
+import grapevine.ordering.orders.Order;
 import grapevine.ordering.tablets.CheckPin;
 import grapevine.ordering.tablets.TabletQuery;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Lets a PIN allow one refund or correction on a paired tablet (T3). */
 @NullMarked
@@ -33,10 +33,13 @@ public record PinCheck(GuestIdSigner keys) {
       ApiCallContext call, Tap.Approval approval, String restaurantId, @Nullable String seller) {
     String hash = keys.pinHashOf(approval.manager(), approval.pin());
     // A retry is no new guess, but another PIN under the same key is.
-    return check(call, approval.manager(), hash, restaurantId, seller, call.callIdOfStep("pin " + hash));
+    return check(
+        call, approval.manager(), hash, restaurantId, seller, call.callIdOfStep("pin " + hash));
   }
 
-  /** Like {@link #require}, for a request without an idempotency key, of which each try is a guess. */
+  /**
+   * Like {@link #require}, for a request without an idempotency key, of which each try is a guess.
+   */
   public CompletableFuture<Void> requireForRead(
       ApiCallContext call, Tap.Approval approval, String restaurantId) {
     Hash128 callId = Hash128.ofText("grapevine/pin-guess/1", UUID.randomUUID().toString());
@@ -44,16 +47,23 @@ public record PinCheck(GuestIdSigner keys) {
         call,
         approval.manager(),
         keys.pinHashOf(approval.manager(), approval.pin()),
-        restaurantId, null, callId);
- }
+        restaurantId,
+        null,
+        callId);
+  }
 
   private static CompletableFuture<Void> check(
-      ApiCallContext call, String person, String hash, String restaurantId, @Nullable String seller, Hash128 callId) {
+      ApiCallContext call,
+      String person,
+      String hash,
+      String restaurantId,
+      @Nullable String seller,
+      Hash128 callId) {
     return call.ask(new TabletQuery.GetTablets(restaurantId))
         .thenCompose(
             seen -> {
               TabletQuery.FoundTablets staff = seen.answer();
- if (!staff.canApprove(person) && !(person.equals(seller) && staff.hasPin(person))) {
+              if (!staff.canApprove(person) && !(person.equals(seller) && staff.hasPin(person))) {
                 throw ProblemCode.NOT_ALLOWED.refused(
                     "This needs the owner or a manager, with a PIN of at least six digits.");
               }

@@ -1,8 +1,4 @@
 package grapevine.frontend.api;
-import grapevine.ordering.audit.DeclaredActions;
-import grapevine.ordering.audit.RecordAction;
-import grapevine.ordering.office.AuditedAction;
-import java.util.Optional;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
@@ -15,19 +11,24 @@ import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.audit.AuditedActions;
 import grapevine.ordering.audit.AuditedOperation;
+import grapevine.ordering.audit.DeclaredActions;
+import grapevine.ordering.audit.RecordAction;
+import grapevine.ordering.office.AuditedAction;
 import grapevine.ordering.office.RecordConsentExport;
 import grapevine.ordering.office.RecordDataExport;
 import grapevine.ordering.office.RecordDateConfirmation;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Records privileged actions in the audit log. {@link ApiCallContext} passes every update through
  * this class, so no endpoint can forget to audit one. Some operations always get their entry (see
- * {@link AuditedActions}). Otherwise a request's main update gets the one that the contract declares in {@code x-audit}.
+ * {@link AuditedActions}). Otherwise a request's main update gets the one that the contract
+ * declares in {@code x-audit}.
  */
 public final class PrivilegedActionAuditor {
   private PrivilegedActionAuditor() {}
@@ -63,7 +64,7 @@ public final class PrivilegedActionAuditor {
     for (AuditedAction.Kind kind : call.request().route().rules().auditKinds()) {
       if (kind.isWrittenByContract() && kind.level() <= call.level() && call.isMainUpdate(callId)) {
         AuditedAction action = AuditedAction.of(kind, null, restaurantInPath(call), null);
- return Optional.of(DeclaredActions.withDetails(action, operation));
+        return Optional.of(DeclaredActions.withDetails(action, operation));
       }
     }
     return Optional.empty();
@@ -71,7 +72,9 @@ public final class PrivilegedActionAuditor {
 
   /** Null unless the route belongs to one restaurant. */
   private static String restaurantInPath(ApiCallContext call) {
-    return call.request().route().path().startsWith("/v1/restaurants/{restaurantId}") ? call.request().capture(0) : null;
+    return call.request().route().path().startsWith("/v1/restaurants/{restaurantId}")
+        ? call.request().capture(0)
+        : null;
   }
 
   /**

@@ -109,7 +109,7 @@ public final class ApiRequest {
 
   /** What the contract declares for this operation. */
   public OpenApiRoute route() {
- return route;
+    return route;
   }
 
   public QueryParameters parameters() {

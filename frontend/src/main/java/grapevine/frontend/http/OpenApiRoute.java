@@ -22,7 +22,6 @@ public record OpenApiRoute(String method, String path, List<String> roles, Route
   private static final String ID = "      operationId: ";
   private static final String SHARED_ID = "x-operationId: {";
   private static final String SHARED_ITEM = "#/components/pathItems/";
-  
 
   /** All routes by their operationId. */
   public static final Map<String, OpenApiRoute> ALL = Map.copyOf(readAll());
@@ -64,7 +63,8 @@ public record OpenApiRoute(String method, String path, List<String> roles, Route
           routes.put(value(entry), of(key(entry), path, extensionsAfter(pathItems, methodAt)));
         }
       } else if (line.startsWith(ID)) {
-        routes.put(value(line), of(key(lines.get(methodLine)), path, extensionsAfter(lines, methodLine)));
+        routes.put(
+            value(line), of(key(lines.get(methodLine)), path, extensionsAfter(lines, methodLine)));
       } else if (line.endsWith(":") && !line.startsWith("     ")) {
         methodLine = at;
       }
@@ -74,9 +74,14 @@ public record OpenApiRoute(String method, String path, List<String> roles, Route
 
   /** The keys that begin with "x-" directly below the line of a method, with their values. */
   private static Map<String, String> extensionsAfter(List<String> lines, int methodLine) {
-    String indent = " ".repeat(lines.get(methodLine).length() - lines.get(methodLine).stripLeading().length() + 2);
+    String indent =
+        " "
+            .repeat(
+                lines.get(methodLine).length() - lines.get(methodLine).stripLeading().length() + 2);
     Map<String, String> found = new HashMap<>();
-    for (int at = methodLine + 1; lines.get(at).isEmpty() || lines.get(at).startsWith(indent); at++) {
+    for (int at = methodLine + 1;
+        lines.get(at).isEmpty() || lines.get(at).startsWith(indent);
+        at++) {
       if (lines.get(at).startsWith("x-", indent.length())) {
         found.put(key(lines.get(at)), value(lines.get(at)));
       }

@@ -30,9 +30,9 @@ public record Problem(
     Map<String, Object> members,
     List<HttpField> headers) {
   /** The contract allows four digits. */
- public static final long RETRY_AFTER_SECONDS_MAX = 9_999;
+  public static final long RETRY_AFTER_SECONDS_MAX = 9_999;
 
- private static final String MEDIA_TYPE = "application/problem+json";
+  private static final String MEDIA_TYPE = "application/problem+json";
   private static final int INSTANCE_CHARS_MAX = 200;
   private static final String RETRY_AFTER_SECONDS = "1";
 

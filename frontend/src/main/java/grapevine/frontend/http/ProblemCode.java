@@ -77,7 +77,8 @@ public enum ProblemCode {
       403,
       "You need a second factor",
       "Set one up with PUT /v1/second-factor, and repeat the request."),
-  NOT_APPROVED( 403,
+  NOT_APPROVED(
+      403,
       "You are not approved as a courier",
       "Ask the operator to approve you, or ask a restaurant to add you as its driver."),
   CHAOS_OFF(

@@ -1,20 +1,20 @@
 package grapevine.frontend.secondfactor;
 
-import org.apache.commons.codec.binary.Base32;
-import java.time.Instant;
+import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
+import grapevine.common.security.SecretBox;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.security.InvalidKeyException;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.LongStream;
-import java.security.MessageDigest;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import grapevine.common.security.SecretBox;
+import java.util.stream.LongStream;
 import javax.crypto.spec.SecretKeySpec;
-import java.security.SecureRandom;
-import java.nio.charset.StandardCharsets;
-import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
-import java.net.URLEncoder;
+import org.apache.commons.codec.binary.Base32;
 
 /**
  * The secret that an account shares with an authenticator app. Its codes follow RFC 6238 with the

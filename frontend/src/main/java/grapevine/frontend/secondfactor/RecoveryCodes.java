@@ -1,12 +1,12 @@
 package grapevine.frontend.secondfactor;
 
-import java.util.Arrays;
-import org.apache.commons.codec.binary.Base32;
 import grapevine.common.Hash128;
-import java.util.stream.IntStream;
-import java.util.List;
 import grapevine.common.security.MacKey;
 import grapevine.ordering.accounts.SecondFactor;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.apache.commons.codec.binary.Base32;
 
 /**
  * One set of recovery codes. Each has 80 bits, so nobody can guess one, even from its fast hash.

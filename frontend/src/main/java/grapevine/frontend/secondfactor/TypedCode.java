@@ -1,10 +1,10 @@
 package grapevine.frontend.secondfactor;
 
-import java.util.Locale;
 import java.text.Normalizer;
-import org.jspecify.annotations.Nullable;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** An app's code or a recovery code, without the spaces, dashes and case that people add. */
 public record TypedCode(String text) {

@@ -28,7 +28,9 @@ class RecentPasswordTest {
 
     assertThat(
             List.of(
-                boss.post("/v1/accounts", "{'name':'ghost','password':'correct horse','role':'OPERATOR'}"),
+                boss.post(
+                    "/v1/accounts",
+                    "{'name':'ghost','password':'correct horse','role':'OPERATOR'}"),
                 boss.ask("/v1/office/backups/kit", "{}"),
                 boss.put(AT + "/stripe-account", "{'account':'acct_1Thief'}"),
                 boss.put("/v1/settings", "{'publicUrl':'https://thief.example'}"),
@@ -43,7 +45,10 @@ class RecentPasswordTest {
     Person boss = oldOperator();
     Person.guest(frontEnd).signUp("Cy", Role.COURIER);
 
-    done(boss.put("/v1/settings", "{'postcodeLookups':false,'openToCouriers':false,'retentionMonths':0}"));
+    done(
+        boss.put(
+            "/v1/settings",
+            "{'postcodeLookups':false,'openToCouriers':false,'retentionMonths':0}"));
     done(boss.put(AT + "/profile", "{'phone':'0191 1'}"));
     done(boss.put(AT + "/drivers", "{'drivers':'OWN'}"));
     done(boss.put(AT + "/owner", "{'account':null}"));
@@ -71,8 +76,16 @@ class RecentPasswordTest {
   void the_credential_and_guests_are_never_asked() {
     Person boss = oldOperator();
 
-    done(boss.put("/v1/settings", "{'retentionMonths':1}", "Grapevine-Credential", RunningFrontEnd.KEY.linkCredential()));
-    assertThat(boss.put("/v1/settings", "{'retentionMonths':2}", "Grapevine-Credential", "0".repeat(64)).refusal())
+    done(
+        boss.put(
+            "/v1/settings",
+            "{'retentionMonths':1}",
+            "Grapevine-Credential",
+            RunningFrontEnd.KEY.linkCredential()));
+    assertThat(
+            boss.put(
+                    "/v1/settings", "{'retentionMonths':2}", "Grapevine-Credential", "0".repeat(64))
+                .refusal())
         .isEqualTo(ASKED);
     done(Person.guest(frontEnd).put("/v1/email", "{'email':'ann@example.org'}"));
   }
@@ -80,13 +93,16 @@ class RecentPasswordTest {
   @Test
   void a_retry_after_the_ten_minutes_gets_the_first_answer_once_the_password_is_given() {
     Person boss = Person.account(frontEnd, "boss", Role.OPERATOR);
-    String secret = done(boss.post("/v1/links", "{'purpose':'OPERATOR'}", "key")).path("secret").asText();
+    String secret =
+        done(boss.post("/v1/links", "{'purpose':'OPERATOR'}", "key")).path("secret").asText();
     frontEnd.advance(Duration.ofMinutes(10));
 
     HttpAnswer refused = boss.post("/v1/links", "{'purpose':'OPERATOR'}", "key");
     assertThat(refused.refusal()).isEqualTo(ASKED);
     assertThat(refused.text("detail")).contains("same idempotency key", "already done");
-    assertThat(boss.withPassword().post("/v1/links", "{'purpose':'OPERATOR'}", "key").text("secret")).isEqualTo(secret);
+    assertThat(
+            boss.withPassword().post("/v1/links", "{'purpose':'OPERATOR'}", "key").text("secret"))
+        .isEqualTo(secret);
     assertThat(boss.ids("/v1/invitations")).hasSize(1);
   }
 

@@ -91,7 +91,8 @@ class WaitingDayTest {
         new ClusterEndpointWrapper(
             loop,
             new Authenticator(new GuestIdSigner(key), new SessionSigner(key), time::millis),
-            new SessionChecks(time::millis), new OperatorPermissions(key),
+            new SessionChecks(time::millis),
+            new OperatorPermissions(key),
             new CausalTokens(new TokenSigner(key), time::millis),
             admission,
             new WatchedOrders(),

@@ -1,6 +1,6 @@
 package grapevine.frontend.contract;
-import com.fasterxml.jackson.databind.JsonNode;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.frontend.http.ProblemCode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -41,7 +41,13 @@ public record Operation(String method, String path, List<String> pattern, Part i
   public List<String> fields() {
     return method.equals("GET")
         ? List.copyOf(parameters("query").keySet())
-        : part().child("requestBody").child("content").child("application/json").child("schema").child("properties").names();
+        : part()
+            .child("requestBody")
+            .child("content")
+            .child("application/json")
+            .child("schema")
+            .child("properties")
+            .names();
   }
 
   /** The parameters in this place: query, header or path. */

@@ -1,11 +1,12 @@
 package grapevine.frontend.fake;
 
-import grapevine.frontend.secondfactor.AppSecret;
-import java.util.stream.IntStream;
-import java.util.List;
-import org.jspecify.annotations.NullMarked;
-import java.util.UUID;
 import static grapevine.frontend.fake.Shop.done;
+
+import grapevine.frontend.secondfactor.AppSecret;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
 
 /** An authenticator app with the front end's clock, and the recovery codes beside it. */
 @NullMarked

@@ -1,15 +1,16 @@
 package grapevine.frontend.secondfactor;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import grapevine.common.security.SecretBox;
+import grapevine.frontend.fake.RunningFrontEnd;
+import java.nio.charset.StandardCharsets;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
-import grapevine.frontend.fake.RunningFrontEnd;
-import grapevine.common.security.SecretBox;
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.ParameterizedTest;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @NullMarked
 class AppSecretTest {
@@ -32,7 +33,13 @@ class AppSecretTest {
     for (long seconds : new long[] {29, 1_800_000_015, 4_102_444_800L}) {
       AppSecret secret = AppSecret.random();
       Process oathtool =
-          new ProcessBuilder("oathtool", "--totp", "--base32", "--window=99", "--now=@" + seconds, secret.base32())
+          new ProcessBuilder(
+                  "oathtool",
+                  "--totp",
+                  "--base32",
+                  "--window=99",
+                  "--now=@" + seconds,
+                  secret.base32())
               .redirectErrorStream(true)
               .start();
       String codes = new String(oathtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -41,7 +48,8 @@ class AppSecretTest {
       assertThat(oathtool.waitFor()).as(codes).isZero();
       assertThat(codes.lines())
           .as(secret.base32())
-          .containsExactlyElementsOf(LongStream.range(first, first + 100).mapToObj(secret::codeAt).toList());
+          .containsExactlyElementsOf(
+              LongStream.range(first, first + 100).mapToObj(secret::codeAt).toList());
     }
   }
 
@@ -63,6 +71,9 @@ class AppSecretTest {
   @Test
   void the_uri_names_the_site_and_the_account() {
     assertThat(OF_RFC.uri("shop.example", "Zo\u00eb & Co"))
-        .isEqualTo("otpauth://totp/shop.example:Zo%C3%AB%20%26%20Co?secret=" + OF_RFC.base32() + "&issuer=shop.example");
+        .isEqualTo(
+            "otpauth://totp/shop.example:Zo%C3%AB%20%26%20Co?secret="
+                + OF_RFC.base32()
+                + "&issuer=shop.example");
   }
 }

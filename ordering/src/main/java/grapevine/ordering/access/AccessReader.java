@@ -21,7 +21,6 @@ import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.CommittedState.Outdated;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import grapevine.ordering.tablets.TabletQuery;
 import grapevine.ordering.tablets.TabletReader;
@@ -82,7 +81,9 @@ public final class AccessReader {
   /** The ids of the accounts that were made operators, newest first. Some may be deleted. */
   public static List<String> grantedOperators(CommittedState committed, int limit) throws Outdated {
     long key = IndexKeys.of(Grant.OPERATORS);
-    return committed.newest(RowIndex.AUDIENCE, key, OperationKind.FACT, ListCursor.START, limit).stream()
+    return committed
+        .newest(RowIndex.AUDIENCE, key, OperationKind.FACT, ListCursor.START, limit)
+        .stream()
         .map(Fact::keyIn)
         .map(grantKey -> grantKey.substring(grantKey.lastIndexOf('/') + 1))
         .toList();

@@ -1,14 +1,14 @@
 package grapevine.ordering.access;
-import grapevine.ordering.accounts.AccountStorageSchema;
-import grapevine.common.release.FeatureLevel;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
+import grapevine.ordering.accounts.AccountStorageSchema;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.grants.AccessEntry;
 import grapevine.ordering.grants.AccessKind;

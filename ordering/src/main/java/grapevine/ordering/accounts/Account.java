@@ -1,9 +1,8 @@
 package grapevine.ordering.accounts;
 
-import java.util.Optional;
-
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.ErasedValues;
+import java.util.Optional;
 
 /**
  * A user account, as stored in the cluster.

@@ -1,11 +1,10 @@
 package grapevine.ordering.accounts;
 
-import grapevine.ordering.state.CommittedState;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import java.util.SortedSet;
-
+import grapevine.ordering.state.CommittedState;
 import java.util.Collections;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
@@ -18,7 +17,9 @@ import java.util.TreeMap;
  * @param secondFactorMissingAt the restaurants where the account is a manager, but has only a
  *     cook's job until it has a second factor. Null, and then not written, if there are none
  */
-public record AccountPermissions(SortedMap<String, StaffRole> jobs, boolean barred,
+public record AccountPermissions(
+    SortedMap<String, StaffRole> jobs,
+    boolean barred,
     @JsonInclude(JsonInclude.Include.NON_NULL) SortedSet<String> secondFactorMissingAt) {
   public AccountPermissions(SortedMap<String, StaffRole> jobs, boolean barred) {
     this(jobs, barred, null);
@@ -33,10 +34,12 @@ public record AccountPermissions(SortedMap<String, StaffRole> jobs, boolean barr
       throws CommittedState.Outdated {
     boolean isBarred =
         standing.approval() == CourierApproval.WITHDRAWN
-            || (standing.approval() == CourierApproval.WAITING && !facts.settings().openToCouriers());
+            || (standing.approval() == CourierApproval.WAITING
+                && !facts.settings().openToCouriers());
     SortedSet<String> missingAt =
         standing.secondFactor() == null
-            ? SetSecondFactorRule.<CommittedState.Outdated>restaurantsRequiring(standing, facts::remembered)
+            ? SetSecondFactorRule.<CommittedState.Outdated>restaurantsRequiring(
+                standing, facts::remembered)
             : Collections.emptySortedSet();
     SortedMap<String, StaffRole> jobs = new TreeMap<>(standing.jobs());
     missingAt.forEach(restaurantId -> jobs.put(restaurantId, StaffRole.COOK));

@@ -130,7 +130,11 @@ public record AccountReader(CommittedState committed, FactReader facts) {
     for (String id : fact.accountIds()) {
       Account account = facts.account(id).orElseThrow();
       staff.add(
-          new Employee(id, account.name(), account.standingOrFirst().jobs().get(restaurantId), account.secondFactor().isPresent()));
+          new Employee(
+              id,
+              account.name(),
+              account.standingOrFirst().jobs().get(restaurantId),
+              account.secondFactor().isPresent()));
     }
     staff.sort(Comparator.comparing(Employee::name, String.CASE_INSENSITIVE_ORDER));
     return new AccountQuery.FoundStaff(staff);

@@ -1,21 +1,21 @@
 package grapevine.ordering.accounts;
-import grapevine.ordering.ForcedResult;
-import grapevine.ordering.grants.Removal;
-import grapevine.ordering.grants.AccessRecorder;
 
-import grapevine.ordering.grants.AccessEntry;
-import grapevine.ordering.grants.AccessKind;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.Hash128;
+import grapevine.common.security.SecretBox;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.FactSource;
+import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import java.util.function.Function;
-import grapevine.common.Hash128;
-import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.grants.AccessEntry;
+import grapevine.ordering.grants.AccessKind;
+import grapevine.ordering.grants.AccessRecorder;
+import grapevine.ordering.grants.Removal;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import grapevine.common.security.SecretBox;
 
 /**
  * What an account needs besides its password: a code from an authenticator app, or a recovery code.
@@ -82,7 +82,9 @@ public record SecondFactor(
     return ForcedResult.DONE;
   }
 
-  /** Ends the account's sessions, known devices and reset links, but nothing that it has granted. */
+  /**
+   * Ends the account's sessions, known devices and reset links, but nothing that it has granted.
+   */
   public static void endSessions(String accountId, ForcedState state) {
     change(accountId, grants -> grants.withNextPasswordTurn(null), state);
   }

@@ -1,6 +1,4 @@
 package grapevine.ordering.accounts;
-import grapevine.ordering.grants.Removal;
-import grapevine.ordering.grants.AccessRecorder;
 
 import grapevine.ordering.Bounds;
 import grapevine.ordering.FactSource;
@@ -8,10 +6,12 @@ import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.ForcedStorageSchema;
+import grapevine.ordering.grants.AccessRecorder;
+import grapevine.ordering.grants.Removal;
 import java.util.Map;
-import org.jspecify.annotations.NullMarked;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Forced update: says whether a restaurant's managers need a second factor. While they do, a
@@ -28,7 +28,10 @@ public record SetSecondFactorRule(String restaurantId, boolean requiredOfManager
 
   public static <E extends Exception> boolean isRequiredAt(String restaurantId, FactSource<E> facts)
       throws E {
-    return facts.find(key(restaurantId), Stored.class).filter(Stored::requiredOfManagers).isPresent();
+    return facts
+        .find(key(restaurantId), Stored.class)
+        .filter(Stored::requiredOfManagers)
+        .isPresent();
   }
 
   /** The restaurants where the account is a manager who needs a second factor. */

@@ -71,7 +71,9 @@ public record Viewer(
     return is(Role.OPERATOR) || mayAsInsider(permission, restaurantId, owner);
   }
 
-  /** Whether the viewer would have this permission as a manager, but needs a second factor first. */
+  /**
+   * Whether the viewer would have this permission as a manager, but needs a second factor first.
+   */
   public boolean lacksSecondFactorFor(Permission permission, String restaurantId) {
     return permission.comesWith(StaffRole.MANAGER)
         && rights != null

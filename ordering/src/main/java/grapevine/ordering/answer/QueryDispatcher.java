@@ -1,8 +1,5 @@
 package grapevine.ordering.answer;
 
-import grapevine.ordering.secondfactor.SecondFactorQuery;
-import grapevine.ordering.secondfactor.SecondFactorReader;
-
 import grapevine.common.InvalidJsonException;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
@@ -57,6 +54,8 @@ import grapevine.ordering.restaurants.RestaurantReader;
 import grapevine.ordering.reviews.GetReview;
 import grapevine.ordering.reviews.ListReviews;
 import grapevine.ordering.reviews.ReviewReader;
+import grapevine.ordering.secondfactor.SecondFactorQuery;
+import grapevine.ordering.secondfactor.SecondFactorReader;
 import grapevine.ordering.shops.ShopQuery;
 import grapevine.ordering.shops.ShopReader;
 import grapevine.ordering.state.CommittedState;

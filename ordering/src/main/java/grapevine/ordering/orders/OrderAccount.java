@@ -1,5 +1,4 @@
 package grapevine.ordering.orders;
-import java.util.stream.Stream;
 
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.books.Account;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package grapevine.ordering.orders;
-import grapevine.common.release.FeatureLevel;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import java.util.List;
 
@@ -48,8 +48,14 @@ public record RemoveOrderItems(
   }
 
   /** A removal that needs no manager. */
-  public RemoveOrderItems(String orderId, List<RemainingQuantity> lines, String reason, long atMillis,
-      Boolean byOperator, ActorRole idCheckedBy, List<String> amendments) {
+  public RemoveOrderItems(
+      String orderId,
+      List<RemainingQuantity> lines,
+      String reason,
+      long atMillis,
+      Boolean byOperator,
+      ActorRole idCheckedBy,
+      List<String> amendments) {
     this(orderId, lines, reason, atMillis, byOperator, idCheckedBy, amendments, null);
   }
 
@@ -76,7 +82,8 @@ public record RemoveOrderItems(
 
   /** The same removal, as one that waits for a manager or that a manager allows. */
   public RemoveOrderItems with(VoidTap tap, long nowMillis) {
-    return new RemoveOrderItems(orderId, lines, reason, nowMillis, byOperator, idCheckedBy, amendments, tap);
+    return new RemoveOrderItems(
+        orderId, lines, reason, nowMillis, byOperator, idCheckedBy, amendments, tap);
   }
 
   @Override

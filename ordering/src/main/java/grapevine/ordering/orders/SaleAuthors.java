@@ -1,8 +1,8 @@
 package grapevine.ordering.orders;
-import com.fasterxml.jackson.annotation.JsonView;
-import grapevine.common.release.FeatureLevel;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.state.CommittedState;
 import java.util.List;
@@ -38,14 +38,17 @@ public record SaleAuthors(
     }
     Author seller = Author.of(counter.soldBy());
     Boolean removedDishesCount = order.countsRemovedDishes() ? true : null;
- // A void outranks a cancellation, which outranks a tap that waits for a manager.
+    // A void outranks a cancellation, which outranks a tap that waits for a manager.
     VoidTap tap = null;
     boolean isWaiting = false;
     for (OrderEvent event : order.operations()) {
       VoidTap next = event instanceof RemoveOrderItems ? null : VoidTap.of(event);
       if (event instanceof CorrectPayments voiding && voiding.voidedBy() != null) {
         return of(
-            seller, next == null ? new VoidTap(voiding.voidedBy(), null, null, null) : next, false, null);
+            seller,
+            next == null ? new VoidTap(voiding.voidedBy(), null, null, null) : next,
+            false,
+            null);
       }
       if (next != null && (tap == null || isWaiting)) {
         tap = next;
@@ -55,16 +58,23 @@ public record SaleAuthors(
     if (tap != null) {
       return of(seller, tap, isWaiting, removedDishesCount);
     }
-    return seller == null && removedDishesCount == null ? null : new SaleAuthors(seller, null, null, null, null, removedDishesCount);
+    return seller == null && removedDishesCount == null
+        ? null
+        : new SaleAuthors(seller, null, null, null, null, removedDishesCount);
   }
 
-  private static SaleAuthors of(@Nullable Author seller, VoidTap tap, boolean isWaiting, @Nullable Boolean removedDishesCount) {
+  private static SaleAuthors of(
+      @Nullable Author seller,
+      VoidTap tap,
+      boolean isWaiting,
+      @Nullable Boolean removedDishesCount) {
     return new SaleAuthors(
         seller,
         Author.of(tap.by()),
         tap.tablet(),
         Author.of(tap.allowedBy()),
-        isWaiting ? true : null, removedDishesCount);
+        isWaiting ? true : null,
+        removedDishesCount);
   }
 
   public SaleAuthors named(FactReader facts) throws CommittedState.Outdated {
@@ -72,7 +82,9 @@ public record SaleAuthors(
         Author.named(soldBy, facts),
         Author.named(voidedBy, facts),
         voidedOn,
-        Author.named(allowedBy, facts), saleStands, removedDishesCount);
+        Author.named(allowedBy, facts),
+        saleStands,
+        removedDishesCount);
   }
 
   List<String> accountIds() {

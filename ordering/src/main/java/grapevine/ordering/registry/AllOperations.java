@@ -1,7 +1,4 @@
 package grapevine.ordering.registry;
-import grapevine.ordering.audit.RecordAction;
-
-import grapevine.ordering.secondfactor.SecondFactorOperationTypes;
 
 import grapevine.ordering.OperationType;
 import grapevine.ordering.OperationTypes;
@@ -10,6 +7,7 @@ import grapevine.ordering.access.KeepAccess;
 import grapevine.ordering.access.RepeatRemovals;
 import grapevine.ordering.accounts.AccountOperationTypes;
 import grapevine.ordering.audit.AuditedOperation;
+import grapevine.ordering.audit.RecordAction;
 import grapevine.ordering.cluster.ClusterOperationTypes;
 import grapevine.ordering.connections.BeginKeyChange;
 import grapevine.ordering.connections.FinishKeyChange;
@@ -40,6 +38,7 @@ import grapevine.ordering.restaurants.RestaurantOperationTypes;
 import grapevine.ordering.restaurants.SetCatalogue;
 import grapevine.ordering.reviews.AnswerReview;
 import grapevine.ordering.reviews.WriteReview;
+import grapevine.ordering.secondfactor.SecondFactorOperationTypes;
 import grapevine.ordering.shops.ShopOperationTypes;
 import grapevine.ordering.tablets.CheckPin;
 import grapevine.ordering.tablets.PairTablet;
@@ -85,7 +84,7 @@ public final class AllOperations implements OperationTypes.Provider {
                 new OperationType("note-export", RecordDataExport.class),
                 RecordConsentExport.TYPE),
             MailOperationTypes.TYPES,
-SecondFactorOperationTypes.TYPES,
+            SecondFactorOperationTypes.TYPES,
             MessageOperationTypes.TYPES,
             ErasureOperationTypes.TYPES,
             List.of(WriteReview.TYPE, AnswerReview.TYPE),
@@ -112,7 +111,7 @@ SecondFactorOperationTypes.TYPES,
                 BeginKeyChange.TYPE,
                 FinishKeyChange.TYPE,
                 RecordAction.TYPE,
-RecordDateConfirmation.TYPE,
+                RecordDateConfirmation.TYPE,
                 RecordKitDownload.TYPE),
             List.of(
                 SetOffer.TYPE,

@@ -1,7 +1,5 @@
 package grapevine.ordering.registry;
 
-import grapevine.ordering.secondfactor.SecondFactorQuery;
-
 import grapevine.ordering.Query;
 import grapevine.ordering.access.ListAccess;
 import grapevine.ordering.accounts.AccountQuery;
@@ -22,6 +20,7 @@ import grapevine.ordering.places.PlaceQuery;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.reviews.GetReview;
 import grapevine.ordering.reviews.ListReviews;
+import grapevine.ordering.secondfactor.SecondFactorQuery;
 import grapevine.ordering.shops.ShopQuery;
 import grapevine.ordering.tablets.TabletQuery;
 import grapevine.ordering.takings.GetReceipt;
@@ -58,7 +57,7 @@ public final class AllQueries implements Query.Declarations {
         TabletQuery.class,
         ListAccess.class,
         MailQuery.class,
-SecondFactorQuery.class,
+        SecondFactorQuery.class,
         ConsentQuery.class,
         Settings.class,
         Connections.class,

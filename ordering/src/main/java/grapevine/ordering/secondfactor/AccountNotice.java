@@ -1,10 +1,10 @@
 package grapevine.ordering.secondfactor;
 
-import grapevine.ordering.mail.AccountMailKind;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.Hash128;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedState;
-import grapevine.common.Hash128;
-import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.mail.AccountMailKind;
 import org.jspecify.annotations.Nullable;
 
 /**

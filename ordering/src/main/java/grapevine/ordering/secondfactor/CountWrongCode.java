@@ -1,9 +1,9 @@
 package grapevine.ordering.secondfactor;
 
 import grapevine.common.Hash128;
-import java.util.stream.IntStream;
-import java.util.List;
 import grapevine.ordering.Operation;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Counts one wrong code, as a causal update that all front ends see and that outlasts a restart. A

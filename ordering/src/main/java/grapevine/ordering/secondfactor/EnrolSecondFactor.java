@@ -1,13 +1,13 @@
 package grapevine.ordering.secondfactor;
 
-import grapevine.ordering.grants.AccessRecorder;
-import grapevine.ordering.mail.AccountMailKind;
-import grapevine.ordering.accounts.AccountStorageSchema;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
+import grapevine.ordering.accounts.AccountStorageSchema;
 import grapevine.ordering.accounts.SecondFactor;
+import grapevine.ordering.grants.AccessRecorder;
+import grapevine.ordering.mail.AccountMailKind;
 
 /**
  * Forced update: gives an account a second factor, or replaces the one that it has. The front end

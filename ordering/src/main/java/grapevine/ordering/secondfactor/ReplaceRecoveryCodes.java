@@ -1,15 +1,15 @@
 package grapevine.ordering.secondfactor;
 
-import grapevine.ordering.grants.AccessRecorder;
-import grapevine.ordering.mail.AccountMailKind;
+import grapevine.common.Hash128;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.common.Hash128;
+import grapevine.ordering.accounts.SecondFactor;
+import grapevine.ordering.grants.AccessRecorder;
+import grapevine.ordering.mail.AccountMailKind;
 import java.util.List;
 import java.util.Optional;
-import grapevine.ordering.accounts.SecondFactor;
 
 /**
  * Forced update: gives an account new recovery codes, which end the old ones.

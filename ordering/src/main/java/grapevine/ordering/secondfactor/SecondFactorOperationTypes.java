@@ -1,9 +1,9 @@
 package grapevine.ordering.secondfactor;
 
 import grapevine.common.release.FeatureLevel;
-import java.util.List;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.accounts.SetSecondFactorRule;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Lists the operation types of second factors. */

@@ -1,13 +1,13 @@
 package grapevine.ordering.secondfactor;
 
-import grapevine.ordering.accounts.Account;
+import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
-import grapevine.common.Hash128;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import grapevine.ordering.Query;
+import grapevine.ordering.accounts.Account;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Queries about second factors, and their answers. */
 public sealed interface SecondFactorQuery<A extends Answer> extends Query<A> {
@@ -23,7 +23,10 @@ public sealed interface SecondFactorQuery<A extends Answer> extends Query<A> {
    * @param required whether the account manages a restaurant that requires a second factor
    */
   record FoundSecondFactor(
-      @Nullable Account account, int recoveryCodesLeft, boolean recoveryCodesEnded, boolean required)
+      @Nullable Account account,
+      int recoveryCodesLeft,
+      boolean recoveryCodesEnded,
+      boolean required)
       implements Answer {}
 
   /** Looks up the call ids of {@link UseCode} and {@link CountWrongCode}. */

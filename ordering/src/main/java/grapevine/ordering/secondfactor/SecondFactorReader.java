@@ -1,15 +1,15 @@
 package grapevine.ordering.secondfactor;
 
-import grapevine.ordering.grants.AccessHistory;
-import grapevine.ordering.accounts.Account;
-import grapevine.ordering.Answer;
-import java.util.ArrayList;
-import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.accounts.FactReader;
 import grapevine.common.Hash128;
-import java.util.List;
+import grapevine.ordering.Answer;
+import grapevine.ordering.accounts.Account;
+import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.accounts.SecondFactor;
 import grapevine.ordering.accounts.SetSecondFactorRule;
+import grapevine.ordering.grants.AccessHistory;
+import grapevine.ordering.state.CommittedState;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Answers each {@link SecondFactorQuery} from one committed state. */
 public record SecondFactorReader(FactReader facts) {
@@ -52,7 +52,10 @@ public record SecondFactorReader(FactReader facts) {
       facts
           .committed()
           .operation(id.toCallId())
-          .map(row -> new SecondFactorQuery.FoundCodeRecords.CodeRecord(id, row.as(UseCode.class).orElse(null)))
+          .map(
+              row ->
+                  new SecondFactorQuery.FoundCodeRecords.CodeRecord(
+                      id, row.as(UseCode.class).orElse(null)))
           .ifPresent(records::add);
     }
     return new SecondFactorQuery.FoundCodeRecords(records);

@@ -1,9 +1,9 @@
 package grapevine.ordering.secondfactor;
 
-import grapevine.ordering.Bounds;
 import grapevine.common.Hash128;
-import grapevine.ordering.Operation;
 import grapevine.common.security.SecretBox;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Operation;
 
 /**
  * Uses up a right code. This is a causal update, so that a login needs no majority. Its call id

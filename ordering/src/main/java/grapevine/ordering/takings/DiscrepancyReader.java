@@ -1,5 +1,4 @@
 package grapevine.ordering.takings;
-import grapevine.ordering.orders.RemoveOrderItems;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
@@ -18,6 +17,7 @@ import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.PaymentPart;
+import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.ordering.orders.VoidTap;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.state.CommittedState;
@@ -58,7 +58,9 @@ public record DiscrepancyReader(FactReader facts, OrderReader orders) {
       return invalid("happened is required for a second hand-over, and not allowed otherwise.");
     }
     if (decided != null) {
-      return found.kind() == TillLog.Kind.REMOVAL_FROM_OTHERS_SALE ? decidingRemoval(found, prepare, decided) : deciding(found, prepare, decided);
+      return found.kind() == TillLog.Kind.REMOVAL_FROM_OTHERS_SALE
+          ? decidingRemoval(found, prepare, decided)
+          : deciding(found, prepare, decided);
     }
     return second == null || happened == null || happened == HandOver.Ruling.FIRST
         ? LedgerQuery.PreparedSettlement.NO_EFFECT
@@ -138,7 +140,9 @@ public record DiscrepancyReader(FactReader facts, OrderReader orders) {
    * the manager refunds that as after any removal.
    */
   private Answer decidingRemoval(
-      RecordDiscrepancy waiting, LedgerQuery.PrepareSettlement prepare, LedgerQuery.DecidedVoid decided)
+      RecordDiscrepancy waiting,
+      LedgerQuery.PrepareSettlement prepare,
+      LedgerQuery.DecidedVoid decided)
       throws CommittedState.Outdated {
     OrderAccount sale = orders.account(waiting.order()).orElse(null);
     if (sale == null) {
@@ -148,7 +152,8 @@ public record DiscrepancyReader(FactReader facts, OrderReader orders) {
     boolean isAllowed =
         sale.operations().stream()
             .map(VoidTap::of)
-            .anyMatch(tap -> tap != null && tap.allowedBy() != null && id.equals(tap.discrepancyId()));
+            .anyMatch(
+                tap -> tap != null && tap.allowedBy() != null && id.equals(tap.discrepancyId()));
     if (decided.decision() == VoidDecision.SALE_STANDS) {
       return isAllowed
           ? invalidDecision("A manager has already allowed this void, so the sale cannot stand.")
@@ -164,8 +169,10 @@ public record DiscrepancyReader(FactReader facts, OrderReader orders) {
     if (isAllowed || !sale.countsRemovedDishes()) {
       return LedgerQuery.PreparedSettlement.NO_EFFECT;
     }
-    VoidTap allowed = new VoidTap(waiting.by(), waiting.tablet(), decided.manager().accountId(), id);
-    return new LedgerQuery.PreparedSettlement(null, null, null, null, asked.with(allowed, prepare.atMillis()));
+    VoidTap allowed =
+        new VoidTap(waiting.by(), waiting.tablet(), decided.manager().accountId(), id);
+    return new LedgerQuery.PreparedSettlement(
+        null, null, null, null, asked.with(allowed, prepare.atMillis()));
   }
 
   /** The void that a manager has allowed for this discrepancy; null if there is none. */

@@ -1,9 +1,9 @@
 package grapevine.ordering.takings;
-import com.fasterxml.jackson.annotation.JsonView;
-import grapevine.common.release.FeatureLevel;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.BusinessDay;
@@ -115,11 +115,13 @@ public sealed interface LedgerQuery<A extends Answer> extends Query<A> {
       Operation handOver,
       RecordLateCash lateCash,
       @JsonInclude(JsonInclude.Include.NON_NULL) Operation voiding,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Level13.class) Operation removal)
+      @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Level13.class)
+          Operation removal)
       implements Answer {
     static final PreparedSettlement NO_EFFECT = new PreparedSettlement(null, null, null, null);
 
-    PreparedSettlement(SettleDiscrepancy earlier, Operation handOver, RecordLateCash lateCash, Operation voiding) {
+    PreparedSettlement(
+        SettleDiscrepancy earlier, Operation handOver, RecordLateCash lateCash, Operation voiding) {
       this(earlier, handOver, lateCash, voiding, null);
     }
   }

@@ -1,8 +1,8 @@
 package grapevine.ordering.takings;
-import grapevine.common.release.FeatureLevel;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
@@ -73,7 +73,9 @@ public record RecordDiscrepancy(
 
   @Override
   public int level() {
-    return kind == TillLog.Kind.REMOVAL_FROM_OTHERS_SALE ? FeatureLevel.WAITING_REMOVALS : Operation.super.level();
+    return kind == TillLog.Kind.REMOVAL_FROM_OTHERS_SALE
+        ? FeatureLevel.WAITING_REMOVALS
+        : Operation.super.level();
   }
 
   /**
@@ -83,7 +85,8 @@ public record RecordDiscrepancy(
    */
   Optional<OrderEvent> waitingTap(Hash128 id, OrderAccount sale) {
     VoidTap waiting = new VoidTap(by, tablet, null, id.base32());
-    return sale.operations().stream().filter(event -> waiting.equals(VoidTap.of(event)))
+    return sale.operations().stream()
+        .filter(event -> waiting.equals(VoidTap.of(event)))
         .findFirst();
   }
 }

@@ -10,7 +10,6 @@ import grapevine.ordering.orders.CorrectPayments;
 import grapevine.ordering.orders.DeviceSale;
 import grapevine.ordering.orders.HandOver;
 import grapevine.ordering.orders.OrderAccount;
-import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderEvent;
 import grapevine.ordering.orders.OrderFold;
 import grapevine.ordering.orders.OrderNumber;
@@ -208,7 +207,10 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
             found.kind(),
             Rfc3339.ofMillis(found.atMillis()),
             found.pence(),
-            order.flatMap(it -> found.waitingTap(id, it)).map(it -> it.event().reason()).orElse(null),
+            order
+                .flatMap(it -> found.waitingTap(id, it))
+                .map(it -> it.event().reason())
+                .orElse(null),
             found.by(),
             null,
             found.order(),

@@ -1,9 +1,9 @@
 package grapevine.ordering.takings;
-import grapevine.ordering.orders.Order;
-import java.util.concurrent.TimeUnit;
 
+import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.VoidTap;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -77,10 +77,10 @@ public final class AlertJob {
   }
 
   List<String> knownOperators() {
-return operators.known();
-}
+    return operators.known();
+  }
 
-Reach reach() {
+  Reach reach() {
     return new Reach(recipients.emails().size(), recipients.devices().size());
   }
 

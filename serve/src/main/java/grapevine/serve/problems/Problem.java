@@ -78,7 +78,7 @@ public record Problem(
     RESTAURANT_PAUSED,
     ORDERS_UNSEEN,
     NOBODY_TO_ALERT,
-NO_SECOND_FACTOR,
+    NO_SECOND_FACTOR,
     PING_FAILED;
 
     /** Its start is set when it enters the list. */

@@ -1,17 +1,17 @@
 package grapevine.serve.problems;
 
+import grapevine.common.region.Phrase;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.access.AccessReader;
 import grapevine.ordering.accounts.Account;
-import java.util.ArrayList;
+import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.restaurants.CatalogueFact;
 import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.accounts.FactReader;
-import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.text.TextCleaner;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import grapevine.common.region.Phrase;
 import java.util.SortedSet;
-import grapevine.ordering.text.TextCleaner;
 import java.util.TreeSet;
 
 /**

@@ -1,5 +1,4 @@
 package grapevine.simulator.client;
-import grapevine.ordering.orders.VoidTap;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.DerivedIds;
@@ -23,6 +22,7 @@ import grapevine.ordering.orders.PaymentPart;
 import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.orders.RemoveOrderItems;
+import grapevine.ordering.orders.VoidTap;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.RecordEarlySale;
 import grapevine.ordering.takings.LedgerEntry;
@@ -77,7 +77,7 @@ final class CounterStaff {
     this.workload = workload;
     this.till = workload.client("till");
     this.random = till.random();
- this.colleague = random.fork("colleague");
+    this.colleague = random.fork("colleague");
   }
 
   void open() {
@@ -260,7 +260,8 @@ final class CounterStaff {
     List<RemoveOrderItems.RemainingQuantity> none =
         List.of(new RemoveOrderItems.RemainingQuantity(PIE_LINE, 0));
     long now = workload.nowMillis();
-    RemoveOrderItems removal = new RemoveOrderItems(id, none, null, now, null, null, seen.amendmentIds());
+    RemoveOrderItems removal =
+        new RemoveOrderItems(id, none, null, now, null, null, seen.amendmentIds());
     String key = "no pie " + id + seen.events().size();
     if (!colleague.chance(0.4)) {
       takePieOffSale(hand, key, removal);
@@ -278,7 +279,8 @@ final class CounterStaff {
                 request(key, waiting),
                 isDone -> {
                   if (isDone && !workload.isOver && colleague.chance(0.4)) {
-                    takePieOffSale(hand, "allow " + key, removal.with(allowed, workload.nowMillis()));
+                    takePieOffSale(
+                        hand, "allow " + key, removal.with(allowed, workload.nowMillis()));
                   }
                 }));
   }

@@ -1,6 +1,4 @@
 package grapevine.simulator.history;
-import java.util.TreeSet;
-import java.util.Set;
 
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.orders.Order;
@@ -9,7 +7,9 @@ import grapevine.ordering.orders.QuotedLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 
 /** What staff have done with one sale at the counter, and the responses that they got. */
@@ -27,8 +27,8 @@ public final class ObservedSale {
   // By line: whether its removal can no longer be lost.
   private final Map<Integer, Boolean> removals = new TreeMap<>();
   // The lines whose removal somebody has left to a manager.
- private final Set<Integer> askedRemovals = new TreeSet<>();
- private long tipPence;
+  private final Set<Integer> askedRemovals = new TreeSet<>();
+  private long tipPence;
   private long handedOverMillis = Long.MAX_VALUE;
 
   /**

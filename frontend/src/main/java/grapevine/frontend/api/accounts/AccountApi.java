@@ -76,7 +76,7 @@ public record AccountApi(
       boolean deleted,
       @JsonInclude(JsonInclude.Include.NON_NULL) CourierApproval approval,
       Map<String, StaffRole> jobs,
- @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean secondFactor) {}
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean secondFactor) {}
 
   record ApprovalRequest(@JsonProperty(required = true) boolean approved) {}
 
@@ -221,6 +221,7 @@ public record AccountApi(
         Rfc3339.ofMillis(account.createdAtMillis()),
         account.deleted(),
         account.role() == Role.COURIER ? standing.approval() : null,
-        standing.jobs(), account.secondFactor().isPresent());
+        standing.jobs(),
+        account.secondFactor().isPresent());
   }
 }

@@ -1,25 +1,25 @@
 package grapevine.frontend.api.accounts;
 
-import grapevine.ordering.accounts.Account;
-import grapevine.frontend.api.ApiCallContext;
-import grapevine.frontend.http.ApiRequest;
-import grapevine.frontend.secondfactor.AppSecret;
-import java.util.concurrent.CompletableFuture;
-import grapevine.frontend.http.ExceptionMapper;
-import java.util.function.Function;
 import grapevine.common.Hash128;
-import grapevine.frontend.api.IdempotencyKey;
-import java.util.List;
-import org.jspecify.annotations.NullMarked;
-import grapevine.ordering.Operation;
-import grapevine.frontend.http.ProblemCode;
-import grapevine.frontend.secondfactor.RecoveryCodes;
-import grapevine.ordering.secondfactor.SecondFactorQuery;
 import grapevine.common.security.SecretBox;
-import java.util.stream.Stream;
-import java.util.concurrent.TimeUnit;
+import grapevine.frontend.api.ApiCallContext;
+import grapevine.frontend.api.IdempotencyKey;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.ExceptionMapper;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.secondfactor.AppSecret;
+import grapevine.frontend.secondfactor.RecoveryCodes;
 import grapevine.frontend.secondfactor.TypedCode;
+import grapevine.ordering.Operation;
+import grapevine.ordering.accounts.Account;
+import grapevine.ordering.secondfactor.SecondFactorQuery;
 import grapevine.ordering.secondfactor.UseCode;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * One request's attempt to use up a code. It needs no majority: see {@link UseCode}.
@@ -117,9 +117,6 @@ record CodeUse(ApiCallContext call, List<Hash128> validIds, List<Hash128> earlie
   private Hash128 request() {
     ApiRequest request = call.request();
     return Hash128.ofText(
-        "grapevine/code-request/1",
-        
-        request.path(),
-        IdempotencyKey.ofOrFresh(request).text());
+        "grapevine/code-request/1", request.path(), IdempotencyKey.ofOrFresh(request).text());
   }
 }

@@ -1,26 +1,26 @@
 package grapevine.frontend.api.accounts;
 
-import grapevine.ordering.accounts.Account;
-import grapevine.ordering.accounts.AccountQuery;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
-import grapevine.ordering.Bounds;
 import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterEndpointWrapper;
-import java.util.concurrent.CompletableFuture;
-import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ForcedCall;
-import com.fasterxml.jackson.annotation.JsonProperty;
-import org.jspecify.annotations.NullMarked;
 import grapevine.frontend.api.OperatorPermissions;
-import java.util.Optional;
 import grapevine.frontend.api.PathIds;
-import grapevine.ordering.accounts.Permission;
-import grapevine.ordering.secondfactor.RemoveSecondFactor;
 import grapevine.frontend.http.Reply;
-import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.frontend.http.Router;
-import grapevine.ordering.secondfactor.SecondFactorQuery;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.accounts.Account;
+import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.SetSecondFactorRule;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.secondfactor.RemoveSecondFactor;
+import grapevine.ordering.secondfactor.SecondFactorQuery;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.NullMarked;
 
 /** An operator resets somebody's second factor, and an owner requires one of the managers. */
 @NullMarked
@@ -75,7 +75,8 @@ record OthersSecondFactorApi(ClusterEndpointWrapper calls, OperatorPermissions o
         .thenApply(allowed -> call.body(Rule.class))
         .thenCompose(
             rule ->
-                ForcedCall.decide(call, rule, new SetSecondFactorRule(id, rule.requiredOfManagers()))
+                ForcedCall.decide(
+                        call, rule, new SetSecondFactorRule(id, rule.requiredOfManagers()))
                     .thenCompose(done -> call.readBack(new AccountQuery.ListStaff(id)))
                     .thenApply(
                         seen -> {

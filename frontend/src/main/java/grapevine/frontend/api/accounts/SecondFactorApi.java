@@ -178,7 +178,7 @@ record SecondFactorApi(
             account.standingOrFirst().passwordTurn());
     if (!codes.hashes().equals(factor.recoveryCodes())
         || call.nowMillis() - factor.enrolledAtMillis() >= CodeUse.RETRY_MILLIS) {
- return CompletableFuture.completedFuture(Optional.empty());
+      return CompletableFuture.completedFuture(Optional.empty());
     }
     calls.sessions().changed(account.id());
     // Every retry gets the same session, so a logout ends them all.

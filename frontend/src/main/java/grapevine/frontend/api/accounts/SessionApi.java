@@ -35,7 +35,8 @@ record SessionApi(
     ClusterEndpointWrapper calls,
     PasswordHasher passwords,
     FailedLoginLimits attempts,
-CodeCheck codes, MailTokensAndHashes keys,
+    CodeCheck codes,
+    MailTokensAndHashes keys,
     SessionOpener opener) {
 
   void addTo(Router router) {
@@ -54,8 +55,8 @@ CodeCheck codes, MailTokensAndHashes keys,
    * @param reauthentication has no effect. Pages of the previous release send it
    */
   record LoginRequest(String name, String password, String code, Boolean reauthentication) {
- LoginRequest {
- Bounds.optional("code", code, Bounds.NAME_CHARS);
+    LoginRequest {
+      Bounds.optional("code", code, Bounds.NAME_CHARS);
       boolean isThere = name != null && password != null;
       if (!isThere
           || TextCleaner.length(name) > EmailParser.CHARS_MAX
@@ -76,8 +77,8 @@ CodeCheck codes, MailTokensAndHashes keys,
    * @param password lets the session do what needs a recent password, for ten minutes
    */
   record RenewalRequest(Boolean reauthentication, String password, String code) {
- RenewalRequest {
- Bounds.optional("code", code, Bounds.NAME_CHARS);
+    RenewalRequest {
+      Bounds.optional("code", code, Bounds.NAME_CHARS);
       Bounds.optional("password", password, Bounds.NOTE_CHARS);
     }
 
@@ -104,8 +105,12 @@ CodeCheck codes, MailTokensAndHashes keys,
           return new LoginCheck(passwords, attempts, keys)
               .account(call, body.name(), body.password(), opener.deviceOf(request))
               .thenApply(found -> found.orElseThrow(ProblemCode.CREDENTIALS_WRONG::refused))
- .thenCompose(account -> codes.require(call, account, body.code()).thenCompose(right -> opener.open(call, account)))
- .thenApply(session -> Reply.json(201, opener.loggedIn(request, session)));
+              .thenCompose(
+                  account ->
+                      codes
+                          .require(call, account, body.code())
+                          .thenCompose(right -> opener.open(call, account)))
+              .thenApply(session -> Reply.json(201, opener.loggedIn(request, session)));
         });
   }
 
@@ -120,7 +125,8 @@ CodeCheck codes, MailTokensAndHashes keys,
     }
     // A tablet can have the name of an account.
     CallerPermissions.requirePerson(call);
-    return new PasswordCheck(passwords, attempts, codes).require(call, session.name(), body.password(), body.code())
+    return new PasswordCheck(passwords, attempts, codes)
+        .require(call, session.name(), body.password(), body.code())
         .thenApply(right -> renewed(call, session.authenticatedAt(call.nowMillis())));
   }
 

@@ -1,17 +1,17 @@
 package grapevine.frontend.api.accounts;
-import grapevine.frontend.api.ApiCallContext;
-import java.util.concurrent.CompletableFuture;
-import grapevine.ordering.accounts.RestoreMark;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.KnownDevice;
+import grapevine.ordering.accounts.RestoreMark;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.SessionSigner;
 import grapevine.ordering.accounts.Tablet;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -52,8 +52,6 @@ record SafeguardsApi(ClusterEndpointWrapper calls, ConnectionClient cluster) {
     return ask(call, Kind.SET_BACKUPS, call.body(OfficeCall.BackupEdit.class), null);
   }
 
-  
-
   private CompletableFuture<Reply> ask(ApiCallContext call, Kind kind) {
     return ask(call, kind, null, null);
   }

@@ -49,8 +49,8 @@ public record ErasureApi(
    */
   record RequestBody(
       String password, String code, String account, List<String> orderIds, Boolean wholeCustomer) {
- RequestBody {
- Bounds.optional("code", code, Bounds.NAME_CHARS);
+    RequestBody {
+      Bounds.optional("code", code, Bounds.NAME_CHARS);
       Bounds.optional("password", password, Bounds.NOTE_CHARS);
       if (account != null) {
         account = Bounds.required("account", account.strip(), Bounds.NAME_CHARS);

@@ -54,8 +54,8 @@ record MailLinkApi(
    * @param password that of the account, if the address is an account's
    */
   record ConfirmRequest(String secret, String password, String code) {
- ConfirmRequest {
- Bounds.optional("code", code, Bounds.NAME_CHARS);
+    ConfirmRequest {
+      Bounds.optional("code", code, Bounds.NAME_CHARS);
       Bounds.required("secret", secret, SECRET_CHARS_MAX);
       Bounds.optional("password", password, Bounds.NOTE_CHARS);
     }

@@ -41,9 +41,9 @@ record BroadcastApi(ClusterEndpointWrapper calls) {
             seen -> {
               String owner = seen.answer().accountId();
               CallerPermissions.requireAccount(call);
-if (!viewer.mayAsInsider(Permission.MANAGE, restaurantId, owner)) {
-throw CallerPermissions.refusal(call, Permission.MANAGE, restaurantId);
-}
+              if (!viewer.mayAsInsider(Permission.MANAGE, restaurantId, owner)) {
+                throw CallerPermissions.refusal(call, Permission.MANAGE, restaurantId);
+              }
               return MessageSender.send(call, body, body.text(), to);
             });
   }

@@ -39,13 +39,13 @@ public final class OrderApi {
       new BodyCache<>(seen -> OrderResponse.of(seen.answer().order(), seen.durability()));
 
   OrderApi(ClusterEndpointWrapper calls) {
- this.calls = calls; }
+    this.calls = calls;
+  }
 
   void addTo(Router router) {
     router
         .bind("listOrders", this::list, "limit", "cursor")
         .bind("getOrder", calls.endpoint(this::order))
-        
         .bind("getOrderBasket", this::basket)
         .bind("listRestaurantOrders", this::inbox, "status", "limit", "cursor");
   }
@@ -71,7 +71,9 @@ public final class OrderApi {
     return call.readBack(query(call))
         .thenApply(
             seen ->
-                Reply.json(waits ? WAITS_FOR_MANAGER : DONE, OrderResponse.changed(seen.answer().order(), seen.durability())));
+                Reply.json(
+                    waits ? WAITS_FOR_MANAGER : DONE,
+                    OrderResponse.changed(seen.answer().order(), seen.durability())));
   }
 
   public static Reply unchanged(ApiCallContext.QueryResult<OrderQuery.FoundOrder> seen) {
@@ -79,7 +81,9 @@ public final class OrderApi {
   }
 
   static Reply unchanged(ApiCallContext.QueryResult<OrderQuery.FoundOrder> seen, boolean waits) {
-    return Reply.json(waits ? WAITS_FOR_MANAGER : DONE, OrderResponse.of(seen.answer().order(), seen.durability()));
+    return Reply.json(
+        waits ? WAITS_FOR_MANAGER : DONE,
+        OrderResponse.of(seen.answer().order(), seen.durability()));
   }
 
   public static RequestRefused refused(ApiCallContext call, Order order, CommandRefusal refusal) {

@@ -147,7 +147,7 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
     Order sale = seen.answer().order();
     if (verdict == Verdict.ALREADY_DONE
         || (tap.isOfTablet() && seen.answer().exactStatus().isLost())) {
- return CompletableFuture.completedFuture(OrderApi.unchanged(seen, sale.saleStands()));
+      return CompletableFuture.completedFuture(OrderApi.unchanged(seen, sale.saleStands()));
     }
     if (verdict != Verdict.LEGAL && !tap.isLate()) {
       throw refusal(ProblemCode.ILLEGAL_MOVE, sale);

@@ -1,20 +1,18 @@
 package grapevine.frontend.api.orders;
-import grapevine.frontend.http.Router;
-import grapevine.frontend.api.ClusterEndpointWrapper;
-import grapevine.frontend.api.PinCheck;
-import grapevine.frontend.api.Tap;
-import grapevine.ordering.orders.VoidTap;
-import java.util.Optional;
 
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ApiCallContext.QueryResult;
+import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.JsonBody.NoFields;
+import grapevine.frontend.api.PinCheck;
 import grapevine.frontend.api.ReadRetry;
+import grapevine.frontend.api.Tap;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.RequestRefused;
+import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.orders.ActorRole;
 import grapevine.ordering.orders.Order;
@@ -22,9 +20,11 @@ import grapevine.ordering.orders.OrderContents;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.RemoveOrderItems;
+import grapevine.ordering.orders.VoidTap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -63,7 +63,9 @@ record OrderItemRemovalApi(ClusterEndpointWrapper calls, PinCheck pins) {
   }
 
   void addTo(Router router) {
-    router.bind("removeOrderItems", calls.write(this::answer)).bind("failIdCheck", calls.write(this::failIdCheck));
+    router
+        .bind("removeOrderItems", calls.write(this::answer))
+        .bind("failIdCheck", calls.write(this::failIdCheck));
   }
 
   private CompletableFuture<Reply> answer(ApiCallContext call) {
@@ -84,7 +86,7 @@ record OrderItemRemovalApi(ClusterEndpointWrapper calls, PinCheck pins) {
     requireLines(body, order);
     OrderContents after = OrderContents.of(order).withLeft(body.left());
     if (after.lines().equals(order.lines())) {
- return unchanged(seen);
+      return unchanged(seen);
     }
     if (isCorrection) {
       new CommandBody(body, body.reason(), null).requireReason();
@@ -106,7 +108,8 @@ record OrderItemRemovalApi(ClusterEndpointWrapper calls, PinCheck pins) {
             null,
             order.amendmentIds());
     return isCorrection
-        ? OrderCommandApi.send(call, "shorten", body, facts, order).thenCompose(durability -> OrderApi.changed(call))
+        ? OrderCommandApi.send(call, "shorten", body, facts, order)
+            .thenCompose(durability -> OrderApi.changed(call))
         : remove(call, "shorten", body, facts, order, after);
   }
 
@@ -130,7 +133,7 @@ record OrderItemRemovalApi(ClusterEndpointWrapper calls, PinCheck pins) {
       throw OrderCommandApi.refusal(ProblemCode.NOT_ALLOWED, order);
     }
     if (!order.hasAdultsOnly()) {
- return unchanged(seen);
+      return unchanged(seen);
     }
     if (!AT_HAND_OVER.contains(found.exactStatus())) {
       throw isBeforeHandOver(found)
@@ -138,7 +141,7 @@ record OrderItemRemovalApi(ClusterEndpointWrapper calls, PinCheck pins) {
           : OrderCommandApi.refusal(ProblemCode.ILLEGAL_MOVE, order);
     }
     OrderContents after = OrderContents.of(order).withoutAdultsOnly();
- if (after.subtotalPence() == 0) {
+    if (after.subtotalPence() == 0) {
       throw Problem.of(
               ProblemCode.ILLEGAL_MOVE,
               "Everything in this order is for adults only. Cancel the order, or report that it could not be delivered.")
@@ -151,22 +154,30 @@ record OrderItemRemovalApi(ClusterEndpointWrapper calls, PinCheck pins) {
 
   /** A repeated request must hear again that the dishes are still in the sale. */
   private static CompletableFuture<Reply> unchanged(QueryResult<OrderQuery.FoundOrder> seen) {
-    return CompletableFuture.completedFuture(OrderApi.unchanged(seen, seen.answer().order().removedDishesCount()));
+    return CompletableFuture.completedFuture(
+        OrderApi.unchanged(seen, seen.answer().order().removedDishesCount()));
   }
 
   /** The kitchen loses the dishes at once, also if their money has to wait for a manager (T9). */
   private CompletableFuture<Reply> remove(
-      ApiCallContext call, String word, Object body, RemoveOrderItems removal, Order order, OrderContents after) {
+      ApiCallContext call,
+      String word,
+      Object body,
+      RemoveOrderItems removal,
+      Order order,
+      OrderContents after) {
     return waitingTap(call, order, order.totalPence() - after.totalPence())
         .thenCompose(
             waiting -> {
-              RemoveOrderItems facts = waiting.map(tap -> removal.with(tap, removal.atMillis())).orElse(removal);
+              RemoveOrderItems facts =
+                  waiting.map(tap -> removal.with(tap, removal.atMillis())).orElse(removal);
               return OrderCommandApi.send(call, word, body, facts, null)
                   .thenCompose(durability -> OrderApi.changed(call, waiting.isPresent()));
             });
   }
 
-  private CompletableFuture<Optional<VoidTap>> waitingTap(ApiCallContext call, Order order, long pence) {
+  private CompletableFuture<Optional<VoidTap>> waitingTap(
+      ApiCallContext call, Order order, long pence) {
     if (!order.isPaidSale()) {
       return CompletableFuture.completedFuture(Optional.empty());
     }

@@ -1,5 +1,4 @@
 package grapevine.frontend.api.payments;
-import java.util.Optional;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
@@ -36,6 +35,7 @@ import grapevine.ordering.takings.TillLog;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
@@ -66,8 +66,8 @@ record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
     }
 
     boolean isVoid() {
- return request instanceof Correction.Voiding;
- }
+      return request instanceof Correction.Voiding;
+    }
 
     Discrepancies discrepancies(ApiCallContext call) {
       return new Discrepancies(call, tap, order.restaurantId(), order.id());
@@ -87,7 +87,7 @@ record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
   private CompletableFuture<Reply> answer(ApiCallContext call, Class<? extends Correction> type) {
     return command(call, call.body(type))
         .thenCompose(command -> allowed(call, command).thenCompose(ready -> make(call, command, 0)))
-.thenCompose(waits -> OrderApi.changed(call, waits));
+        .thenCompose(waits -> OrderApi.changed(call, waits));
   }
 
   /**
@@ -112,25 +112,23 @@ record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
                                 .thenApply(ApiCallContext.ForcedOutcome::result)))
         .thenCompose(
             outcome -> {
- if (outcome.isEmpty()) {
- return CompletableFuture.completedFuture(true);
- }
- ForcedResult result = outcome.get();
- // If the day was cashed up just now, the second try leaves the void to a manager.
+              if (outcome.isEmpty()) {
+                return CompletableFuture.completedFuture(true);
+              }
+              ForcedResult result = outcome.get();
+              // If the day was cashed up just now, the second try leaves the void to a manager.
               boolean hasJustClosed =
-                  result instanceof ForcedResult.Superseded
-                      && tries == 0
-                      && command.isVoid();
- if (hasJustClosed || CorrectionRules.isRetried(request, result, tries)) {
+                  result instanceof ForcedResult.Superseded && tries == 0 && command.isVoid();
+              if (hasJustClosed || CorrectionRules.isRetried(request, result, tries)) {
                 return make(call, command, tries + 1);
               }
               requireDone(call, command.order, request, result);
- return CompletableFuture.completedFuture(false);
+              return CompletableFuture.completedFuture(false);
             });
   }
 
   /** A void names the author of its tap, who need not be the caller. Empty if it has to wait. */
- private static CompletableFuture<Optional<ForcedResult>> carryOut(
+  private static CompletableFuture<Optional<ForcedResult>> carryOut(
       ApiCallContext call,
       Command command,
       Operation update,

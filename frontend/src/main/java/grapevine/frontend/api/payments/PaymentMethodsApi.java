@@ -25,7 +25,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Manages the payment methods that a restaurant accepts, and the Stripe account that an operator
- * assigns to it. Both are causal updates, but a new Stripe account needs a majority for its audit entry.
+ * assigns to it. Both are causal updates, but a new Stripe account needs a majority for its audit
+ * entry.
  */
 record PaymentMethodsApi(ClusterEndpointWrapper calls, OperatorPermissions operators) {
 

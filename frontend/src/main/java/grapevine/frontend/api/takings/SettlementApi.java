@@ -69,8 +69,9 @@ public record SettlementApi(ClusterEndpointWrapper calls) {
               return update(call, step(callId, "cash"), body, prepared.lateCash())
                   .thenCompose(
                       done -> update(call, step(callId, "hand-over"), body, prepared.handOver()))
-                  .thenCompose(done -> update(call, step(callId, "removal"), body, prepared.removal()))
-.thenCompose(done -> update(call, callId, body, settlement))
+                  .thenCompose(
+                      done -> update(call, step(callId, "removal"), body, prepared.removal()))
+                  .thenCompose(done -> update(call, callId, body, settlement))
                   .thenApply(done -> body);
             })
         .thenApply(settled -> Reply.json(200, settled));

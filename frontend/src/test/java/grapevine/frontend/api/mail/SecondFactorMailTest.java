@@ -1,16 +1,17 @@
 package grapevine.frontend.api.mail;
 
-import org.junit.jupiter.api.BeforeEach;
-import grapevine.ordering.mail.Mail;
-import org.jspecify.annotations.NullMarked;
+import static grapevine.frontend.fake.FakeCluster.PASSWORD;
+import static grapevine.frontend.fake.Shop.done;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.Phone;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.mail.Mail;
 import grapevine.ordering.mail.SetMailOptOut;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import static grapevine.frontend.fake.Shop.done;
-import static grapevine.frontend.fake.FakeCluster.PASSWORD;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** An account hears of every change of its second factor, and its mailbox cannot replace it. */
 @NullMarked
@@ -30,7 +31,9 @@ class SecondFactorMailTest extends MailFixture {
     Phone first = Phone.enrol(frontEnd, ann);
     Mail enrolled = next();
     assertThat(enrolled.to()).isEqualTo(ANN);
-    assertThat(enrolled.text()).contains("\"ann\"", "now needs a code").doesNotContain(first.secret().base32());
+    assertThat(enrolled.text())
+        .contains("\"ann\"", "now needs a code")
+        .doesNotContain(first.secret().base32());
     Person owner = Phone.enrol(frontEnd, first.owner()).owner();
     assertThat(next().subject()).isEqualTo("Your second factor was replaced");
     done(owner.post("/v1/second-factor/recovery-codes", ""));
@@ -51,7 +54,9 @@ class SecondFactorMailTest extends MailFixture {
     reset("ann");
     String use = "{'secret':'" + secretIn(next(), "join") + "','password':'olives and oil'}";
 
-    assertThat(Person.guest(frontEnd).post("/v1/links/use", use).refusal()).isEqualTo("403 CODE_REQUIRED");
-    assertThat(confirm(link(phone.owner(), "new@example.org"), PASSWORD).refusal()).isEqualTo("403 CODE_REQUIRED");
+    assertThat(Person.guest(frontEnd).post("/v1/links/use", use).refusal())
+        .isEqualTo("403 CODE_REQUIRED");
+    assertThat(confirm(link(phone.owner(), "new@example.org"), PASSWORD).refusal())
+        .isEqualTo("403 CODE_REQUIRED");
   }
 }

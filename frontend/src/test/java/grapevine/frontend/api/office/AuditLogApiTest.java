@@ -108,7 +108,8 @@ class AuditLogApiTest {
   @Test
   void a_dismissal_and_a_new_password_are_recorded_once() {
     Person kim = Person.account(frontEnd, "kim", Role.CUSTOMER);
-    HttpAnswer invited = owner.post("/v1/links", "{'purpose':'STAFF','restaurantId':'vine','job':'COOK'}");
+    HttpAnswer invited =
+        owner.post("/v1/links", "{'purpose':'STAFF','restaurantId':'vine','job':'COOK'}");
     done(kim.post("/v1/links/use", "{'secret':'" + invited.text("secret") + "'}"));
     for (int tries = 0; tries < 2; tries++) {
       done(owner.put("/v1/restaurants/vine/staff/kim", "{'job':'MANAGER'}"));
@@ -118,7 +119,10 @@ class AuditLogApiTest {
     }
     done(owner.put("/v1/password", "{'oldPassword':'correct horse','password':'a better staple'}"));
     HttpAnswer reset = operator.post("/v1/links", "{'purpose':'RESET','account':'kim'}");
-    done(guest.post("/v1/links/use", "{'secret':'" + reset.text("secret") + "','password':'another staple'}"));
+    done(
+        guest.post(
+            "/v1/links/use",
+            "{'secret':'" + reset.text("secret") + "','password':'another staple'}"));
 
     assertThat(lines(""))
         .containsExactly(
@@ -133,9 +137,10 @@ class AuditLogApiTest {
   @Test
   void a_stripe_account_changes_only_with_its_entry() {
     String path = "/v1/restaurants/vine/stripe-account";
-String before = operator.get("/v1/restaurants/vine/payments").text("account");
-frontEnd.cluster().loseMajority();
-    assertThat(operator.put(path, "{'account':'acct_1Thief'}").refusal()).isEqualTo("503 NO_MAJORITY");
+    String before = operator.get("/v1/restaurants/vine/payments").text("account");
+    frontEnd.cluster().loseMajority();
+    assertThat(operator.put(path, "{'account':'acct_1Thief'}").refusal())
+        .isEqualTo("503 NO_MAJORITY");
     assertThat(operator.get("/v1/restaurants/vine/payments").text("account")).isEqualTo(before);
     frontEnd.cluster().regainMajority();
 
@@ -158,7 +163,8 @@ frontEnd.cluster().loseMajority();
     assertThat(operator.get("/v1/record?kind=PIN_SET").text("code")).isEqualTo("UPGRADE_UNDER_WAY");
   }
 
-  @Test void refunds_and_corrections_are_recorded_without_their_reasons() {
+  @Test
+  void refunds_and_corrections_are_recorded_without_their_reasons() {
     String id = completed();
     String path = "/v1/orders/" + id;
     for (int tries = 0; tries < 2; tries++) {

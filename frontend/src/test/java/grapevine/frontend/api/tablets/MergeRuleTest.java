@@ -1,7 +1,7 @@
 package grapevine.frontend.api.tablets;
-import static grapevine.frontend.api.tablets.TwoTablets.waiting;
 
 import static grapevine.frontend.api.tablets.TwoTablets.by;
+import static grapevine.frontend.api.tablets.TwoTablets.waiting;
 import static grapevine.frontend.fake.Shop.done;
 import static org.assertj.core.api.Assertions.assertThat;
 

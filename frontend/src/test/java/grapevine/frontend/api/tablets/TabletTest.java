@@ -1,8 +1,8 @@
 package grapevine.frontend.api.tablets;
-import static grapevine.frontend.api.tablets.TwoTablets.waiting;
 
 import static grapevine.frontend.api.tablets.TwoTablets.bearer;
 import static grapevine.frontend.api.tablets.TwoTablets.by;
+import static grapevine.frontend.api.tablets.TwoTablets.waiting;
 import static grapevine.frontend.fake.Shop.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -119,7 +119,7 @@ class TabletTest {
   void t3_a_cooks_pin_and_a_short_pin_allow_nothing() {
     setPin("kim", "402917");
     setPin("mia", "4029");
- String sale = two.sell(by("lee", 0));
+    String sale = two.sell(by("lee", 0));
 
     assertThat(refund(sale, "kim", "402917").text("detail")).contains("owner or a manager");
     assertThat(refund(sale, "mia", "4029").text("detail")).contains("six digits");
@@ -187,7 +187,9 @@ class TabletTest {
   void t4_a_void_names_its_author_whoever_sends_it() {
     String sale = two.sell(by("kim", 9));
 
- waiting(frontEnd.post(sale + "/void",
+    waiting(
+        frontEnd.post(
+            sale + "/void",
             "{\"reason\":\"Wrong\"}",
             "Authorization",
             two.shop.owner(),

@@ -1,7 +1,7 @@
 package grapevine.frontend.api.tablets;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import static grapevine.frontend.fake.Shop.done;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;

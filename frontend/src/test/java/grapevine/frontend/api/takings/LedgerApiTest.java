@@ -250,9 +250,9 @@ class LedgerApiTest {
     payments.provider().dispute(checkout, new ProviderStatus.Dispute("dp", 900, "won", 1));
     payments.ask(id);
     done(operator().post("/v1/orders/" + id + "/refunds/" + refund + "/repaid", "{}"));
-assertThat(operator().ids("/v1/record?kind=REFUND_REPAID")).hasSize(1);
+    assertThat(operator().ids("/v1/record?kind=REFUND_REPAID")).hasSize(1);
 
-String path = "/v1/restaurants/" + FakeCluster.RESTAURANT + "/ledger?from=" + WEEK;
+    String path = "/v1/restaurants/" + FakeCluster.RESTAURANT + "/ledger?from=" + WEEK;
     List<String> entries = new ArrayList<>();
     for (JsonNode entry : done(operator().get(path)).path("items")) {
       String paid = String.join("", rows(entry.at("/amounts/payments"), "way", "pence"));

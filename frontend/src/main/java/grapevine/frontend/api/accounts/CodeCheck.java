@@ -1,30 +1,30 @@
 package grapevine.frontend.api.accounts;
 
-import grapevine.ordering.accounts.Account;
-import grapevine.frontend.api.ApiCallContext;
-import grapevine.frontend.secondfactor.AppSecret;
-import java.util.concurrent.CompletableFuture;
-import grapevine.ordering.secondfactor.CountWrongCode;
-import java.time.format.DateTimeFormatter;
 import grapevine.common.Hash128;
-import java.time.Instant;
+import grapevine.common.security.SecretBox;
+import grapevine.frontend.api.ApiCallContext;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.secondfactor.AppSecret;
+import grapevine.frontend.secondfactor.TypedCode;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.KnownDevice;
+import grapevine.ordering.accounts.SecondFactor;
+import grapevine.ordering.accounts.Session;
+import grapevine.ordering.secondfactor.CountWrongCode;
+import grapevine.ordering.secondfactor.SecondFactorQuery;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import grapevine.frontend.http.Problem;
-import grapevine.frontend.http.ProblemCode;
-import grapevine.ordering.Rfc3339;
-import grapevine.ordering.accounts.SecondFactor;
-import grapevine.ordering.secondfactor.SecondFactorQuery;
-import grapevine.common.security.SecretBox;
-import grapevine.ordering.accounts.Session;
-import java.util.concurrent.TimeUnit;
-import grapevine.frontend.secondfactor.TypedCode;
-import java.util.UUID;
 
 /**
  * Asks for the code of an account's second factor, once the caller has shown the password or a
@@ -87,7 +87,8 @@ public final class CodeCheck {
       throw Problem.of(
               ProblemCode.CODE_WRONG,
               "The code is wrong. Codes depend on the time, and the server's clock says {{time}}. If your phone differs by 30 seconds or more, correct the wrong clock. Recovery codes need no clock.",
-              Map.of("time", CLOCK.format(Instant.ofEpochMilli(call.nowMillis()).atZone(call.zone()))))
+              Map.of(
+                  "time", CLOCK.format(Instant.ofEpochMilli(call.nowMillis()).atZone(call.zone()))))
           .with("serverTime", Rfc3339.ofMillis(call.nowMillis()))
           .refused();
     }
@@ -149,9 +150,9 @@ public final class CodeCheck {
         .secondFactor()
         .map(SecondFactor::secret)
         .flatMap(
-            sealed ->
-                AppSecret.open(sealed, account.id(), box)
-                    .map(secret -> CodeUse.ofAppCode(call, secret, sealed, code)));
+            sealedSecret ->
+                AppSecret.open(sealedSecret, account.id(), box)
+                    .map(secret -> CodeUse.ofAppCode(call, secret, sealedSecret, code)));
   }
 
   /** It has the password's turn, so a new password forgives the wrong codes of its thief. */
@@ -161,7 +162,12 @@ public final class CodeCheck {
             .session()
             .filter(own -> own.accountId().equals(account.id()))
             .map(Session::id)
-            .or(() -> opener.deviceOf(call.request()).loginTo(account).map(KnownDevice.Login::sessionId))
+            .or(
+                () ->
+                    opener
+                        .deviceOf(call.request())
+                        .loginTo(account)
+                        .map(KnownDevice.Login::sessionId))
             .orElse("strangers");
     return account.id() + " " + account.standingOrFirst().passwordTurn() + " " + device;
   }
@@ -187,7 +193,8 @@ public final class CodeCheck {
             ProblemCode.TOO_MANY_ATTEMPTS,
             "There were too many wrong codes today. Use a recovery code, or a device on which you have logged in before, or try again tomorrow. If the wrong codes were not yours, change your password.")
         .withRetryAfterSeconds(
-            Math.min(TimeUnit.MILLISECONDS.toSeconds(leftMillis) + 1, Problem.RETRY_AFTER_SECONDS_MAX))
+            Math.min(
+                TimeUnit.MILLISECONDS.toSeconds(leftMillis) + 1, Problem.RETRY_AFTER_SECONDS_MAX))
         .refused();
   }
 }

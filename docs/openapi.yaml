@@ -6431,7 +6431,8 @@ paths:
       x-audit: [PASSWORD_RESET]
       description: >-
         Send `name` and `password` to create an account, only `password` to reset a password, or neither to join with the account that is logged in.
-        This request does not log you in. If it is refused, the link stays valid.
+        This request does not log you in, unless it resets the password of an account with a second factor: that answer has a `login`,
+        so that one code is enough. If it is refused, the link stays valid.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -12868,6 +12869,8 @@ components:
         jobs: {$ref: '#/components/schemas/Jobs'}
         permissions: {type: object, maxProperties: 50, additionalProperties: {type: array, items: {enum: [COOK, MANAGE, OWN]}},
           description: 'The permissions that each of your jobs grants, keyed by restaurant id. Owners and operators have all permissions'}
+        secondFactorMissingAt: {type: array, items: {$ref: '#/components/schemas/Id'},
+          description: "The restaurants where you are a manager, but have a cook's job until you set up a second factor. Left out if there are none"}
         deliversForAll: {type: boolean, description: Whether you may claim the deliveries that are offered to all couriers}
     Code:
       type: [string, 'null']
@@ -13449,6 +13452,7 @@ components:
         account: {type: string, description: 'The name of the account whose password is reset'}
         expiresAt: {$ref: '#/components/schemas/Time'}
         toCheck: {$ref: '#/components/schemas/AccessToCheck', description: "After a reset, the account's email address"}
+        login: {$ref: '#/components/schemas/LoggedIn', description: "After a reset, if the account has a second factor"}
 
     # For operators.
     Business: {enum: [ONE_RESTAURANT, MARKETPLACE]}

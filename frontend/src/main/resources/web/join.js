@@ -119,19 +119,19 @@ function withPassword(secret, link, me) {
     id: 'join', label: isReset ? t('Save password') : t('Create account'), fields: () => ({'/name': name, '/password': password}),
     read: () => ({secret, password: password.input.value, ...(!isReset && {name: name.input.value.trim()})}),
     save: async (body, key) => {
-      await post('/v1/links/use', body, {key});
-      await enter(link, body.name ?? link.account, body.password);
+      const answer = await post('/v1/links/use', body, {key});
+      await enter(link, body.name ?? link.account, body.password, answer.login);
     },
   }, !isReset && h('h2', {}, t('Create an account')), name, password, !isReset && privacyLink(),
   me && me.name !== link.account && h('p', {class: 'hint'}, t('This will log {{name}} out in this browser.', {name: typed(me.name)})));
 }
 
 /** The link is used up by now, so a failure must not lead back to its form. */
-async function enter(link, name, password) {
+async function enter(link, name, password, login) {
   try {
     // It also removes the last person's address and basket. A session that a reset has ended is refused.
     await (account() && logOut().catch(() => {}));
-    await logIn(name, password);
+    await logIn(name, password, login);
     await (link.purpose === 'RESET' && askAboutAddress());
     location.replace(await work(link));
   } catch (problem) {

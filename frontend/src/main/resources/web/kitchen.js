@@ -30,7 +30,7 @@ import {isOffline} from './shared/frontends.js';
 import {region, t, tParts} from './shared/i18n.js';
 import {openingOf} from './shared/opening.js';
 import {hasStatements, runsOneRestaurant, showPlaces} from './shared/places.js';
-import {askRights, drivesFor, jobAt, kitchens, knowRights, may, onRights} from './shared/rights.js';
+import {askRights, drivesFor, givenJobAt, kitchens, knowRights, may, onRights} from './shared/rights.js';
 import {address, go, loaded, place, start} from './shared/router.js';
 import {tax, TAX_TITLE} from './shared/tax-name.js';
 import {report, statusLine} from './status/status-line.js';
@@ -140,7 +140,7 @@ const mayOpen = () => account()?.role === 'RESTAURANT';
 const restaurants = all => [
   h('ul', {class: 'plain', id: 'restaurants'}, all.map(each => h('li', {class: 'panel'},
     h('h2', {}, h('a', {href: address('inbox', each.id)}, each.name)),
-    h('p', {class: 'soft'}, each.openNow ? t('Open') : openingOf(each), jobAt(each.id) && [' · ', t('Your role: {{role}}', {role: JOBS[jobAt(each.id)]})])))),
+    h('p', {class: 'soft'}, each.openNow ? t('Open') : openingOf(each), givenJobAt(each.id) && [' · ', t('Your role: {{role}}', {role: JOBS[givenJobAt(each.id)]})])))),
   mayOpen() && h('p', {}, h('a', {href: address('open')}, t('Open another restaurant'))),
 ];
 
@@ -229,7 +229,7 @@ function notPermitted({id, hasWorked}, {again}) {
   }
   if (may('COOK', id)) {
     return [h('h1', {}, t('You do not have access to this page')),
-      notice('warn', h('p', {}, t('Your role is {{role}}. Ask the owner if you need access.', {role: JOBS[jobAt(id)]}))),
+      notice('warn', h('p', {}, t('Your role is {{role}}. Ask the owner if you need access.', {role: JOBS[givenJobAt(id)]}))),
       h('p', {}, h('a', {class: 'button', href: address('inbox', id)}, t('View orders')))];
   }
   return [h('h1', {}, hasWorked ? t('You no longer have access to this kitchen') : t('You do not have access to this kitchen')),

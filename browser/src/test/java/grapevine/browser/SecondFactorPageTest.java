@@ -92,19 +92,29 @@ class SecondFactorPageTest {
     Workers.look(browser, "account");
     browser.picture("second-factor-account");
 
-    // A reset link takes one code, and the login after it takes the next.
+    // One code is enough for a reset link and the login after it.
     String reset = "{\"purpose\":\"RESET\",\"account\":\"Olga\"}";
     pass(Duration.ofMillis(AppSecret.STEP_MILLIS));
     browser.visit(
         home + Customer.post(home + "/v1/links", reset, Workers.OPERATOR).path("path").asText());
     browser.type("#password", "battery staple", Keys.ENTER);
     browser.type("#second-factor-code", codeOf(newPhone), Keys.ENTER);
-    browser.awaitText("dialog", "Your last code was accepted.");
-    pass(Duration.ofMillis(AppSecret.STEP_MILLIS));
-    browser.type("#second-factor-code", codeOf(newPhone), Keys.ENTER);
     browser.awaitText(".who", "Olga");
 
     browser.visit(home + "/kitchen#/account");
+    pass(Duration.ofMillis(AppSecret.STEP_MILLIS));
+    browser.click("#change-password");
+    browser.type("#old-password", "battery staple");
+    browser.type("#new-password", "olives and oil", Keys.ENTER);
+    browser.type("#second-factor-code", codeOf(newPhone), Keys.ENTER);
+    browser.awaitText("dialog", "Your password has been changed.");
+    browser.click("dialog [data-do=close]", "#log-out-everywhere");
+    browser.type("#everywhere-password", "olives and oil", Keys.ENTER);
+    pass(Duration.ofMillis(AppSecret.STEP_MILLIS));
+    browser.type("#second-factor-code", codeOf(newPhone), Keys.ENTER);
+    browser.awaitText("dialog", "You have been logged out on all other devices.");
+    browser.click("dialog [data-do=close]");
+
     browser.click("#new-recovery-codes", "dialog .main");
     assertThat(browser.property("#recovery-codes", "value")).hasLineCount(10).doesNotContain(codes);
     browser.click("#codes-saved");
@@ -126,6 +136,8 @@ class SecondFactorPageTest {
 
     logInAgain("Marta");
     Workers.awaitStatus(browser, "#must-enrol", "The owner requires a second factor");
+    browser.visit(home + "/kitchen#/staff/" + Customer.RESTAURANT);
+    browser.awaitShown("Your role is Manager.");
     browser.visit(access);
     browser.awaitText("h1", "Turn on the second factor");
     browser.find("#turn-on-factor");

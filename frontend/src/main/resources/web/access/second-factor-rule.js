@@ -2,9 +2,10 @@
 // An owner requires a second factor of managers, and the kitchen tells a manager who has none.
 
 import {SECOND_FACTOR} from '../accounts/enrolment.js';
-import {secondFactorPanel} from '../accounts/second-factor.js';
+import {fewCodesText, secondFactorPanel} from '../accounts/second-factor.js';
 import {saving} from '../restaurants/kitchen-form.js';
 import {actsAsTablet, get, loggedIn, onSecondFactorRequired, onSession, put} from '../shared/api.js';
+import {hasGivenCode} from '../shared/code-dialog.js';
 import {checkbox, h} from '../shared/dom.js';
 import {isAvailable, onLevel} from '../shared/features.js';
 import {t, tParts} from '../shared/i18n.js';
@@ -60,10 +61,18 @@ export async function checkRequirement() {
   return mustEnrol;
 }
 
-/** Keeps a reminder in the status line while a manager must turn on a second factor. */
+/** A restore ends all logins and all recovery codes. So whoever logs in with a code is told if they need new ones. */
+async function checkRecoveryCodes() {
+  const factor = hasGivenCode() && loggedIn() && !actsAsTablet() && (await get(SECOND_FACTOR, {patience: 0}).catch(() => null));
+  const text = factor && fewCodesText(factor);
+  report({fewRecoveryCodes: text ? {text, href: address('account')} : undefined});
+}
+
+/** Keeps a reminder in the status line while a manager must turn on a second factor, or somebody needs new recovery codes. */
 export function watchRequirement() {
   const look = () => (loggedIn() ? knowRights() : Promise.resolve()).then(checkRequirement, () => {});
   [onSession, onRights, onLevel, onSecondFactorRequired].forEach(on => on(look));
+  onSession(checkRecoveryCodes);
   look();
 }
 
@@ -74,7 +83,7 @@ export function watchRequirement() {
  * @param {() => unknown} [changed]
  */
 export const kitchenFactorPanel = (leaving, changed) =>
-  secondFactorPanel(leaving, {changed: () => askRights().then(checkRequirement).then(changed)});
+  secondFactorPanel(leaving, {changed: () => askRights().then(checkRequirement).then(checkRecoveryCodes).then(changed)});
 
 /** @param {{leaving: AbortSignal, again: () => unknown}} context Stands in for a view that the manager cannot use yet. */
 export const mustEnrolView = ({leaving, again}) => [h('h1', {}, t('Turn on the second factor')), kitchenFactorPanel(leaving, again)];

@@ -463,13 +463,14 @@ export async function post(path, body, options = {}) {
 /** A POST that only reads, so it needs no key. */
 export const ask = async (path, body, options = {}) => (await call('POST', path, body, options)).json;
 
-export async function logIn(name, password) {
+/** @param opened the login that a reset link has already given, if any */
+export async function logIn(name, password, opened) {
   const before = read('session');
   forget('session');
   try {
     // Logging out needs to know whether this browser's guest belongs to the account.
     actsAsTablet() || write('guestId', (await get('/v1/sessions')).customerId);
-    keepSession(await ask('/v1/sessions', {name, password}));
+    keepSession(opened ?? await ask('/v1/sessions', {name, password}));
   } catch (problem) {
     if (before) {
       write('session', before);

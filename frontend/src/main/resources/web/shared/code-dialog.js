@@ -22,6 +22,9 @@ const ASK_AGAIN = ['CODE_WRONG', 'CODE_REQUIRED', 'TOO_MANY_ATTEMPTS'];
 
 let lastUsedAt = 0;
 
+/** Whether a code was accepted since the page was loaded. */
+export const hasGivenCode = () => lastUsedAt > 0;
+
 /**
  * Asks until a code is accepted, the request is refused for another reason, or the person gives up.
  *
@@ -80,7 +83,7 @@ export async function askForCode(send, refusal) {
       'dialog',
       {'aria-labelledby': 'code-title'},
       h('h2', {id: 'code-title'}, t('Enter your code')),
-      // A reset link takes one code, and the login that follows it takes another.
+      // For example, somebody logs in and changes the password at once.
       Date.now() - lastUsedAt < CODE_MILLIS &&
         h('p', {}, t('Your last code was accepted. This step needs a new one, so wait until your app shows the next.')),
       h(

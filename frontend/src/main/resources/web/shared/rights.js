@@ -4,7 +4,7 @@
 import {account, actsAsTablet, tablet} from './api.js';
 import {getAndCopy, getOrCopy} from './copies.js';
 
-const NONE = {accountId: null, restaurants: [], jobs: new Map(), permissions: new Map(), deliversForAll: false};
+const NONE = {accountId: null, restaurants: [], jobs: new Map(), permissions: new Map(), deliversForAll: false, secondFactorMissingAt: []};
 const listeners = new Set();
 let known = NONE;
 let asked = 0;
@@ -27,9 +27,9 @@ export async function askRights(read = getOrCopy) {
   }
   answered = turn;
   const before = mine();
-  const {restaurants, jobs, permissions, deliversForAll} = me;
+  const {restaurants, jobs, permissions, deliversForAll, secondFactorMissingAt = []} = me;
   known = {accountId: me.account.id, restaurants, jobs: new Map(Object.entries(jobs)), permissions: new Map(Object.entries(permissions)),
-    deliversForAll, text: JSON.stringify([restaurants, jobs, deliversForAll])};
+    deliversForAll, secondFactorMissingAt, text: JSON.stringify([restaurants, jobs, deliversForAll, secondFactorMissingAt])};
   if (before !== NONE && before.text !== known.text) {
     listeners.forEach(listener => listener());
   }
@@ -50,6 +50,12 @@ export function onRights(listener) {
 
 /** MANAGER, COOK or DRIVER; undefined for somebody who has no job there. */
 export const jobAt = id => mine().jobs.get(id);
+
+/** Whether the account is a manager there, but has only a cook's job until it turns on a second factor. */
+export const lacksSecondFactorAt = id => mine().secondFactorMissingAt.includes(id);
+
+/** The job that the owner gave the account, which is the one to show. */
+export const givenJobAt = id => lacksSecondFactorAt(id) ? 'MANAGER' : jobAt(id);
 
 const mayAsInsider = (permission, id) => mine().restaurants.includes(id) || (mine().permissions.get(id) ?? []).includes(permission);
 

@@ -1,5 +1,5 @@
 // @ts-check
-// The names of the emails that tell an account of a change of its second factor.
+// The names of the emails that tell an account of a change of its second factor or its address.
 
 import {t} from './i18n.js';
 
@@ -10,4 +10,5 @@ export const SECURITY_MAILS = {
   SECOND_FACTOR_REMOVED: t('Your second factor was removed'),
   SECOND_FACTOR_RESET: t('Your second factor was reset'),
   RECOVERY_CODES_REPLACED: t('You have new recovery codes'),
+  ADDRESS_CHANGED: t('Your email address was changed'),
 };

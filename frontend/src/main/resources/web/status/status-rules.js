@@ -28,6 +28,7 @@ import {t} from '../shared/i18n.js';
  * @property {{text: string, href: string}} [cases] payments that need attention
  * @property {{count: number, href: string}} [access] entries that the owner has to keep or remove
  * @property {{href: string}} [mustEnrol] the manager has to turn on a second factor
+ * @property {{text: string, href: string}} [fewRecoveryCodes] the person has few or no recovery codes left
  * @property {{state: 'ask' | 'wait' | 'refused', confirm: Work}} [update] another release is ready: see orders/kitchen-update.js
  * @property {string} [zone] the shop's time zone, if it is not this device's
  *
@@ -47,7 +48,7 @@ export function statusesOf(state) {
   const all = [
     ringing(state) || (!isCut && waiting(state)), ...[refusedTaps(state), !isCut && silence(state), ...printer(state), noLongerPaid(state)].map(withOutage),
     isCut && outage(state), isCut && !ringing(state) && waiting(state), ...isCut ? [] : [partial, paused, unsent, connectionNews].map(rule => rule(state)),
-    soundQuestion(state), problem(state), !isCut && closed(state), ...boardLimits(state), update(state), mustEnrol(state), access(state), cases(state), sleeps(state), zone(state), sound(state, isCut),
+    soundQuestion(state), problem(state), !isCut && closed(state), ...boardLimits(state), update(state), mustEnrol(state), fewRecoveryCodes(state), access(state), cases(state), sleeps(state), zone(state), sound(state, isCut),
   ].flatMap(status => status || []);
   return [...all.filter(({level}) => level !== 'fine'), ...all.filter(({level}) => level === 'fine')];
 }
@@ -147,6 +148,9 @@ const update = ({update: ready}) => ready && (ready.state === 'wait'
 /** @type {Rule} */
 const mustEnrol = ({mustEnrol: place}) => place && {id: 'must-enrol', level: 'warn',
   text: t('The owner requires a second factor of managers. Until you turn yours on, you can only do what a cook can.'), actions: [{label: t('Turn on'), href: place.href}]};
+
+/** @type {Rule} */
+const fewRecoveryCodes = ({fewRecoveryCodes: few}) => few && {id: 'few-recovery-codes', level: 'warn', text: few.text, actions: [{label: t('Open your account'), href: few.href}]};
 
 /** @type {Rule} */
 const access = ({access: open}) => open

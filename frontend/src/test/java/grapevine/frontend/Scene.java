@@ -1,4 +1,8 @@
 package grapevine.frontend;
+import grapevine.ordering.accounts.SecondFactor;
+import grapevine.ordering.secondfactor.EnrolSecondFactor;
+import grapevine.ordering.secondfactor.AccountNotice;
+import grapevine.frontend.secondfactor.AppSecret;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -110,6 +114,11 @@ final class Scene {
   /** Whether the caller must have the email address that the request names. */
   private boolean needsAddress;
 
+  /** Whether the request sets up a second factor, so that it needs the app's present code. */
+  private boolean enrols;
+
+  private boolean needsSecondFactor;
+
   Scene(RunningFrontEnd frontEnd, int number) {
     this.frontEnd = frontEnd;
     this.number = number;
@@ -158,7 +167,9 @@ final class Scene {
    */
   void prepare(Sample sample, boolean isRefused) {
     String path = sample.operation().path();
-    needsTwin = List.of("/v1/password", "/v1/sessions/others").contains(path);
+    needsSecondFactor = path.equals("/v1/second-factor/recovery-codes") && !isRefused;
+    enrols = sample.operation().method().equals("PUT") && path.equals("/v1/second-factor");
+    needsTwin = enrols || needsSecondFactor || List.of("/v1/password", "/v1/sessions/others").contains(path);
     needsAddress = path.equals("/v1/email/kept");
     if (path.endsWith("/approval") || path.endsWith("/staff/{name}")) {
       names.put("name", "courier" + number);
@@ -383,6 +394,11 @@ final class Scene {
 
   /** The values of names in paths, and of fields that no example can know. */
   Map<String, String> names() {
+    if (enrols) {
+      AppSecret secret = AppSecret.random();
+      names.put("secret", secret.base32());
+      names.put("appCode", secret.codeAt(AppSecret.stepAt(frontEnd.nowMillis())));
+    }
     return names;
   }
 
@@ -440,6 +456,7 @@ final class Scene {
     String customerId = account + number;
     if (needsTwin) {
       signUp(frontEnd, account, customerId);
+giveSecondFactor(customerId);
     }
     giveAddress(account);
     return SESSIONS.sign(
@@ -456,9 +473,17 @@ final class Scene {
     }
   }
 
+  private void giveSecondFactor(String accountId) {
+    if (needsSecondFactor) {
+      AccountNotice notice = new AccountNotice(new Hash128(0, number), 1, null);
+      frontEnd.cluster().force(new EnrolSecondFactor(accountId, SecondFactor.lost(1), 0, notice));
+    }
+  }
+
   private String signedUp(Session session) {
     giveAddress(session.accountId());
     frontEnd.cluster().signUp(session);
+giveSecondFactor(session.accountId());
     return SESSIONS.sign(session);
   }
 
@@ -469,7 +494,9 @@ final class Scene {
   private Session session(String account, Role role, String customerId, long lifeMillis) {
     long now = frontEnd.nowMillis();
     String id = "s-" + UUID.randomUUID();
-    return new Session(id, account, account, role, customerId, now, now + lifeMillis, null);
+    // An enrolment ends the sessions of the first turn.
+Integer turn = needsSecondFactor ? 1 : null;
+return new Session(id, account, account, role, customerId, now, now + lifeMillis, turn);
   }
 
   /** The name of the customer's account. */

@@ -1,4 +1,5 @@
 package grapevine.ordering;
+import grapevine.ordering.secondfactor.WarnOfAddressChange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -231,7 +232,9 @@ class VocabularyJsonTest {
                 + end,
             new RemoveSecondFactor("a", true, notice),
             "{'op':'remove-second-factor','accountId':'a','reset':true" + end,
-            new SetSecondFactorRule("r", true),
+            new WarnOfAddressChange("a", notice),
+"{'op':'warn-of-address-change','accountId':'a'" + end,
+new SetSecondFactorRule("r", true),
             "{'op':'set-second-factor-rule','restaurantId':'r','requiredOfManagers':true}",
             new UseCode(HASH, 5),
             "{'op':'use-code','request':" + hash + ",'atMillis':5}",

@@ -315,14 +315,15 @@ public final class FrontEndFailover implements AutoCloseable {
       return attempt;
     }
     if (refused.problem().code().startsWith("SESSION_") && login != null) {
-      // Not repeated as a guest: the call was meant for the account.
+      
       if (session.isForeign()) {
         session.startAnew();
         notice.accept("You are not logged in at this cluster.");
       } else if (session.dropLogin(login)) {
         notice.accept("You are no longer logged in.");
       }
-      return attempt;
+      // Only the cluster's credential can do without the account. A retry must keep its sender.
+      return call.credential() != null && !lost ? attemptWithSession(frontEnd, call, null, false) : attempt;
     }
     if (refused.problem().status() != 400) {
       return attempt;

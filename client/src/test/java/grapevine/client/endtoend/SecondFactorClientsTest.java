@@ -73,8 +73,10 @@ class SecondFactorClientsTest {
         recoveryCodes.get(1).asText());
     assertThat(run(0, "whoami")).contains("Sam, operator");
 
-    run(0, "logout");
     run(0, "second-factor", "reset", "sam", "--cluster-key", key);
+    // The reset has ended the login in the session file, and the key needs none.
+    run(0, "account", "list", "Sam", "--cluster-key", key);
+    assertThat(script.err).contains("You are no longer logged in.");
     assertThat(script.run(cluster.frontEnd(1), NEW_PASSWORD + "\n", "login", "Sam")).isZero();
     run(0, "logout");
   }

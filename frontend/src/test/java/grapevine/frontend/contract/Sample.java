@@ -104,6 +104,9 @@ public record Sample(
     if (sent.has("secret")) {
       ((ObjectNode) sent).put("secret", names.get("secret"));
     }
+    if (names.containsKey("appCode")) {
+      ((ObjectNode) sent).put("code", names.get("appCode"));
+    }
     if (operation.declares(ProblemCode.NAME_TAKEN)
         || operation.declares(ProblemCode.VOUCHER_TAKEN)) {
       for (String field : List.of("name", "code")) {

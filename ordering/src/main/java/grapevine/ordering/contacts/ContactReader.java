@@ -61,6 +61,24 @@ public record ContactReader(FactReader facts) {
     return isDropped ? Optional.empty() : newest;
   }
 
+  /** The person's addresses that were replaced or removed at this time or later. */
+  public List<SetEmail> emailsReplacedSince(String person, long millis)
+      throws CommittedState.Outdated {
+    long key = ContactKeys.ofPerson(person);
+    List<SetEmail> changes =
+        facts.committed().newest(RowIndex.SUBJECT, key, SetEmail.KIND, ListCursor.START, CHANGES_MAX).stream()
+            .flatMap(row -> row.as(SetEmail.class).stream())
+            .filter(set -> set.person().equals(person))
+            .toList();
+    List<SetEmail> replaced = new ArrayList<>();
+    for (int i = 1; i < changes.size() && changes.get(i - 1).atMillis() >= millis; i++) {
+      if (changes.get(i).email() != null) {
+        replaced.add(changes.get(i));
+      }
+    }
+    return replaced;
+  }
+
   /** Those that are not removed or dropped, and whose sessions have not ended. */
   public List<SetSubscription> subscriptions(String person) throws CommittedState.Outdated {
     List<SetSubscription> live = new ArrayList<>();

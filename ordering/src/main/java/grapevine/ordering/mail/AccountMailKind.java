@@ -23,7 +23,9 @@ public enum AccountMailKind {
   SECOND_FACTOR_REPLACED,
   SECOND_FACTOR_REMOVED,
   SECOND_FACTOR_RESET,
-  RECOVERY_CODES_REPLACED;
+  RECOVERY_CODES_REPLACED,
+  /** To a confirmed address that is being replaced or removed. */
+  ADDRESS_CHANGED;
 
   /** Of the ids of its tasks. */
   public static final String PREFIX = "mail_";
@@ -39,7 +41,7 @@ public enum AccountMailKind {
   }
 
   /**
-   * @param address its hash. If the person has another address by then, the mail is not sent
+   * @param address its hash. If the person has another address by then, only a warning is sent
    * @param language null for English. The person stays last in the detail, where erasures look
    */
   void want(
@@ -71,6 +73,14 @@ public enum AccountMailKind {
   /** Whether an opt-out stops it. A warning about the account's security always goes. */
   boolean isStoppable() {
     return this == CONFIRM || this == TEST;
+  }
+
+  /** A warning goes to its address even if a thief replaces that before the mail has left. */
+  boolean isWarning() {
+    return switch (this) {
+      case CONFIRM, RESET, RESET_STOPPED, TEST -> false;
+      case SECOND_FACTOR_ENROLLED, SECOND_FACTOR_REPLACED, SECOND_FACTOR_REMOVED, SECOND_FACTOR_RESET, RECOVERY_CODES_REPLACED, ADDRESS_CHANGED -> true;
+    };
   }
 
   static String addressOf(Task task) {

@@ -194,6 +194,13 @@ record MailComposer(
               translator.text(
                   "Your account \"{{account}}\" at {{site}} has new recovery codes. The old ones no longer work.",
                   account(site)));
+      case ADDRESS_CHANGED ->
+          warning(
+              site,
+              translator.text("Your email address was changed"),
+              translator.text(
+                  "Your account \"{{account}}\" at {{site}} no longer uses this email address. Warnings and reset links will not come here any more.",
+                  account(site)));
       case RESET_STOPPED ->
           mail(
               site,

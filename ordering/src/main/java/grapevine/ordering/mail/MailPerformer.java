@@ -107,7 +107,7 @@ public record MailPerformer(MailSender sender, MailTokensAndHashes keys, boolean
   private Draft ofAccount(Action action, AccountMailKind kind, MailReader reader, long nowMillis)
       throws CommittedState.Outdated {
     FactReader facts = reader.facts();
-    Recipient recipient = Recipient.read(AccountMailKind.personOf(action.task()), facts);
+    Recipient recipient = recipientOf(action, kind, facts);
     HashedRecipient to = recipient.email() == null ? null : recipient.addressee(keys);
     if (to == null || !to.hashes().address().equals(AccountMailKind.addressOf(action.task()))) {
       // The decision can reach this member before the gossip that has the address.
@@ -128,6 +128,21 @@ public record MailPerformer(MailSender sender, MailTokensAndHashes keys, boolean
         Translator.of(facts.region(), AccountMailKind.languageOf(action.task()));
     MailComposer writer = new MailComposer(action, facts.settings(), recipient, keys, translator);
     return new Draft(null, writer.of(kind, reader.siteName(recipient.isConfirmed(keys))), to);
+  }
+
+  private Recipient recipientOf(Action action, AccountMailKind kind, FactReader facts)
+      throws CommittedState.Outdated {
+    String person = AccountMailKind.personOf(action.task());
+    Recipient now = Recipient.read(person, facts);
+    if (!kind.isWarning() || now.accountName() == null) {
+      return now;
+    }
+    String address = AccountMailKind.addressOf(action.task());
+    return new ContactReader(facts).emailsReplacedSince(person, action.wantedAtMillis()).stream()
+        .filter(old -> keys.hashes(old.email()).address().equals(address))
+        .findFirst()
+        .map(old -> new Recipient(old, now.accountName(), address, null))
+        .orElse(now);
   }
 
   private Draft ofOrder(Action action, MailReader reader, long nowMillis)

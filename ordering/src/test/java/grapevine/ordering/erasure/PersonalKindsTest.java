@@ -35,7 +35,7 @@ class PersonalKindsTest {
       """
       create-account delete-account register-name approve-courier set-job give-restaurant
       issue-link request-mail confirm-address recorded set-pin check-pin grant-access
-      enrol-second-factor replace-recovery-codes remove-second-factor
+      enrol-second-factor replace-recovery-codes remove-second-factor warn-of-address-change
       """;
 
   /** Their hashes are salted, or made without the personal data. Their facts are listed below. */

@@ -39,7 +39,7 @@ public final class AccountRoutes {
     new AccessApi(calls, operators).addTo(router);
     new StaffApi(calls).addTo(router);
     new OneTimeLinkApi(calls, operators, signer).addTo(router);
-    new RedeemLinkApi(calls, passwords, attempts, codes).addTo(router);
+    new RedeemLinkApi(calls, passwords, attempts, codes, opener).addTo(router);
     return check;
   }
 }

@@ -1,4 +1,5 @@
 package grapevine.frontend.api.accounts;
+import com.fasterxml.jackson.annotation.JsonInclude;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import grapevine.frontend.api.ApiCallContext;
@@ -25,14 +26,14 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Shows what a one-time link (for setup, an invitation or a password reset) allows, and redeems the
- * link. The link's secret is sent in the request body, so that it appears in no log. Redeeming a
- * link does not log the user in: the client logs in afterwards with name and password.
+ * link. The link's secret is sent in the request body, so that it appears in no log. The client
+ * logs in afterwards with name and password. Only a reset that has taken a code gives a session.
  */
 record RedeemLinkApi(
     ClusterEndpointWrapper calls,
     PasswordHasher passwords,
     FailedLoginLimits attempts,
-    CodeCheck codes) {
+    CodeCheck codes, SessionOpener opener) {
   void addTo(Router router) {
     router
         .bind("lookUpOneTimeLink", request -> calls.answerGuest(request, RedeemLinkApi::look))
@@ -105,7 +106,7 @@ record RedeemLinkApi(
                                     call.salted(new RetryFingerprint(id, body.name())),
                                     operation)
                                 .thenRun(() -> forget(operation, found)))
-                    .thenCompose(done -> ApiCallContext.afterAWrite(redeemed(call, id, found))));
+                    .thenCompose(done -> ApiCallContext.afterAWrite(redeemed(call, id, found, body))));
   }
 
   /** A mailbox or a reset link alone must not open an account that has a second factor. */
@@ -200,16 +201,39 @@ record RedeemLinkApi(
                     .orElseThrow(() -> ProblemCode.LINK_GONE.refused()));
   }
 
-  private record Reset(@JsonUnwrapped ShownLink link, List<ShownAccess> toCheck) {}
+  private record Reset(@JsonUnwrapped ShownLink link, List<ShownAccess> toCheck, @JsonInclude(JsonInclude.Include.NON_NULL) SessionOpener.LoggedIn login) {}
 
-  private static CompletableFuture<Reply> redeemed(
-      ApiCallContext call, String id, AccountQuery.FoundLink found) {
+  private CompletableFuture<Reply> redeemed(ApiCallContext call, String id, AccountQuery.FoundLink found, RedeemRequest body) {
     if (found.link().invites()) {
       return shown(call, id, found);
     }
     ShownLink link = ShownLink.of(id, found.link(), null, found.accountName());
     return AccessToCheck.addressOf(call, found.link().accountId(), Ending.NEW_PASSWORD)
-        .thenApply(toCheck -> Reply.json(200, new Reset(link, toCheck)));
+        .thenCompose(toCheck -> loginAfterReset(call, found.accountName(), body)
+ .thenApply(login -> Reply.json(200, new Reset(link, toCheck, login.orElse(null)))));
+  }
+
+  /**
+   * Empty unless the account has a second factor. A separate login would take another code, and the
+   * reset may have taken the last recovery code. The password is checked as at a login, because a
+   * retry can come with any password.
+   */
+  private CompletableFuture<Optional<SessionOpener.LoggedIn>> loginAfterReset(
+      ApiCallContext call, String name, RedeemRequest body) {
+    return AccountApi.find(call, name)
+        .thenCompose(
+            named -> {
+              Account account = named.filter(it -> it.secondFactor().isPresent()).orElse(null);
+              if (account == null) {
+                return CompletableFuture.completedFuture(Optional.empty());
+              }
+              return new PasswordCheck(passwords, attempts, codes)
+                  .require(call, name, body.password(), body.code())
+                  .thenCompose(right -> opener.open(call, account))
+                  .thenApply(session -> Optional.of(opener.loggedIn(call.request(), session)))
+// The reset is done all the same. The client then logs in, and learns what is wrong.
+.exceptionally(refused -> Optional.empty());
+            });
   }
 
   private static CompletableFuture<Reply> shown(

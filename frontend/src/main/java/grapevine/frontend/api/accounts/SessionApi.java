@@ -1,4 +1,6 @@
 package grapevine.frontend.api.accounts;
+import java.util.Set;
+import com.fasterxml.jackson.annotation.JsonInclude;
 
 import grapevine.common.Hash128;
 import grapevine.frontend.api.ApiCallContext;
@@ -95,7 +97,8 @@ record SessionApi(
       List<String> restaurants,
       Map<String, StaffRole> jobs,
       Map<String, List<Permission>> permissions,
-      boolean deliversForAll) {}
+      boolean deliversForAll,
+@JsonInclude(JsonInclude.Include.NON_NULL) Set<String> secondFactorMissingAt) {}
 
   private CompletableFuture<Reply> logIn(ApiRequest request) {
     return calls.answerGuest(
@@ -156,7 +159,7 @@ record SessionApi(
                                 owned,
                                 viewer.jobs(),
                                 permissions(viewer),
-                                viewer.deliversForAll())))
+                                viewer.deliversForAll(), viewer.rights() == null ? null : viewer.rights().secondFactorMissingAt())))
         .thenApply(me -> calls.renewGuest(Reply.json(200, me), call.request()));
   }
 

@@ -1,4 +1,7 @@
 package grapevine.frontend.api.mail;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.secondfactor.AccountNotice;
+import grapevine.ordering.secondfactor.WarnOfAddressChange;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
@@ -168,7 +171,8 @@ record EmailApi(ClusterEndpointWrapper calls, MailTokensAndHashes keys) {
             && before.recipient().accountName() != null;
     // The address is set last, because a retry that finds it does nothing.
     return endResetLinks(call, before.recipient())
-        .thenCompose(ended -> answerQuestion(call, before, false))
+        .thenCompose(ended -> warnOldAddress(call, before.recipient(), set))
+.thenCompose(warned -> answerQuestion(call, before, false))
         .thenCompose(
             answered ->
                 isMove
@@ -185,6 +189,16 @@ record EmailApi(ClusterEndpointWrapper calls, MailTokensAndHashes keys) {
     // A hash of the request would let anybody test a guess of the name in its path.
     Hash128 callId = call.callIdOfStep("reset-links");
     return call.force(callId, callId, new RevokeResetLinks(person(call)))
+        .thenAccept(ruled -> ForcedCall.requireDone(ruled.result()));
+  }
+
+  private CompletableFuture<?> warnOldAddress(ApiCallContext call, Recipient before, SetEmail change) {
+    if (before.accountName() == null || !before.isConfirmed(keys) || call.level() < FeatureLevel.SECOND_FACTOR) {
+      return CompletableFuture.completedFuture(null);
+    }
+    Hash128 callId = call.callIdOfStep("address-warning");
+    AccountNotice notice = new AccountNotice(callId, change.atMillis(), call.languageTag());
+    return call.force(callId, callId, new WarnOfAddressChange(change.person(), notice))
         .thenAccept(ruled -> ForcedCall.requireDone(ruled.result()));
   }
 

@@ -270,6 +270,21 @@ class SecondFactorTest {
   }
 
   @Test
+  void one_recovery_code_is_enough_to_reset_the_password_and_get_in() {
+    String secret =
+        shop.operator().post("/v1/links", "{'purpose':'RESET','account':'owner'}").text("secret");
+    String use = "{'secret':'" + secret + "','password':'%s','code':'" + phone.recoveryCode(0) + "'}";
+    Person holder = Person.guest(frontEnd);
+
+    for (int attempt = 0; attempt < 2; attempt++) {
+      HttpAnswer reset = holder.post("/v1/links/use", use.formatted("olives and oil"), "k");
+      String bearer = "Bearer " + done(reset).at("/login/session").asText();
+assertThat(frontEnd.get(FACTOR, "Authorization", bearer).text("recoveryCodesLeft")).isEqualTo("9");
+    }
+    assertThat(done(holder.post("/v1/links/use", use.formatted("another password"), "k")).has("login")).isFalse();
+  }
+
+  @Test
   void only_an_operator_or_the_credential_resets_it_which_ends_the_sessions() {
     String path = "/v1/accounts/OWNER/second-factor";
     assertThat(phone.owner().delete(path).refusal()).isEqualTo("403 NOT_ALLOWED");
@@ -325,6 +340,7 @@ class SecondFactorTest {
 
     done(manager.get(shop.path() + "/orders"));
     assertThat(manager.get(FACTOR).text("required")).isEqualTo("true");
+assertThat(manager.get("/v1/sessions").json().at("/secondFactorMissingAt/0").asText()).isEqualTo(shop.id());
     assertThat(manager.get(shop.path() + "/takings").refusal())
         .isEqualTo("403 SECOND_FACTOR_REQUIRED");
     assertThat(manager.post(shop.path() + "/tablets", "{'name':'Till'}").refusal())

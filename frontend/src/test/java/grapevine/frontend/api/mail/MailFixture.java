@@ -71,6 +71,19 @@ abstract class MailFixture {
     return secretIn(next(), "confirm");
   }
 
+  /** Like {@link #link}, for an account whose confirmed address is warned of the change. */
+  String linkReplacing(String old, Person person, String email) {
+    done(person.put(EMAIL, body(email)));
+    assertWarned(old);
+    return link(person, email);
+  }
+
+  void assertWarned(String old) {
+    Mail warning = next();
+    assertThat(warning.to()).isEqualTo(old);
+    assertThat(warning.subject()).isEqualTo("Your email address was changed");
+  }
+
   HttpAnswer confirm(String secret, String password) {
     String more = password == null ? "" : ",'password':'" + password + "'";
     return Person.guest(frontEnd)

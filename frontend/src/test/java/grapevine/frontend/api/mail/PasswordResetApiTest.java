@@ -46,7 +46,7 @@ class PasswordResetApiTest extends MailFixture {
 
     assertThat(reset(" Ann@Example.org")).isEqualTo(unconfirmed).isEqualTo(reset("no@example.org"));
     assertThat(next().text()).contains("account \"Bob\"");
-    done(confirm(link(bob, "bob@example.org"), FakeCluster.PASSWORD));
+    done(confirm(linkReplacing(ANN, bob, "bob@example.org"), FakeCluster.PASSWORD));
     reset(ANN);
     Mail mail = next();
     assertThat(mail.to()).isEqualTo(ANN);
@@ -59,7 +59,7 @@ class PasswordResetApiTest extends MailFixture {
     String own = link(ann, ANN);
     done(confirm(own, FakeCluster.PASSWORD));
 
-    String thiefs = link(ann, "thief@example.org");
+    String thiefs = linkReplacing(ANN, ann, "thief@example.org");
 
     assertThat(confirm(thiefs, null).text("pointer")).isEqualTo("/password");
     assertThat(confirm(thiefs, "a good guess").text("pointer")).isEqualTo("/password");
@@ -74,8 +74,9 @@ class PasswordResetApiTest extends MailFixture {
     String old = resetLink();
 
     done(ann.put(EMAIL, body("new@example.org")));
-    assertGone(old);
-    done(ann.put(EMAIL, body(ANN)));
+    assertWarned(ANN);
+assertGone(old);
+done(ann.put(EMAIL, body(ANN)));
 
     assertGone(old);
     done(use(resetLink()));
@@ -95,7 +96,7 @@ class PasswordResetApiTest extends MailFixture {
   void confirming_a_new_address_ends_mailed_links_and_those_of_an_operator() {
     Person ann = confirmedAnn();
     String mailed = resetLink();
-    String confirming = link(ann, "new@example.org");
+    String confirming = linkReplacing(ANN, ann, "new@example.org");
     String given =
         takeaway.operator().post("/v1/links", "{'purpose':'RESET','account':'Ann'}").text("secret");
 

@@ -1,4 +1,6 @@
 package grapevine.frontend.api.mail;
+import grapevine.common.release.FeatureLevel;
+import java.time.Duration;
 
 import static grapevine.frontend.fake.FakeCluster.PASSWORD;
 import static grapevine.frontend.fake.Shop.done;
@@ -48,6 +50,56 @@ class SecondFactorMailTest extends MailFixture {
   }
 
   @Test
+  void a_thief_who_first_changes_or_removes_the_address_cannot_do_so_in_silence() {
+    done(ann.put(EMAIL, body("thief@example.org")));
+    Mail warning = next();
+    assertThat(warning.to()).isEqualTo(ANN);
+    assertThat(warning.text()).contains("no longer uses this email address").doesNotContain("thief");
+
+    done(confirm(link(ann, "thief@example.org"), PASSWORD));
+    done(ann.delete(EMAIL));
+    assertThat(next().to()).isEqualTo("thief@example.org");
+  }
+
+  @Test
+  void a_warning_that_has_not_left_yet_still_goes_to_the_replaced_address() {
+    done(Phone.enrol(frontEnd, ann).owner().delete(EMAIL));
+
+    assertThat(sent())
+        .allMatch(mail -> mail.to().equals(ANN))
+        .map(Mail::subject)
+        .containsExactlyInAnyOrder("Your account has a second factor", "Your email address was changed");
+  }
+
+  @Test
+  void a_removed_address_hears_of_no_later_change() {
+    done(ann.delete(EMAIL));
+    next();
+    frontEnd.skipMillis(1_000);
+
+    Phone.enrol(frontEnd, ann);
+
+    assertThat(sent()).isEmpty();
+  }
+
+  @Test
+  void on_the_waiting_day_an_address_changes_without_the_warning() {
+    frontEnd.cluster().hasLevel(FeatureLevel.FLOOR);
+    frontEnd.cluster().isOnWaitingDay(Duration.ofHours(5));
+
+    done(ann.delete(EMAIL));
+
+    assertThat(sent()).isEmpty();
+  }
+
+  @Test
+  void a_login_by_the_email_address_needs_the_code() {
+    Phone.enrol(frontEnd, ann);
+
+    assertThat(Person.guest(frontEnd).tryLogIn(ANN, PASSWORD).refusal()).isEqualTo("403 CODE_REQUIRED");
+  }
+
+  @Test
   void a_mailed_reset_and_a_new_address_need_the_code() {
     Phone phone = Phone.enrol(frontEnd, ann);
     next();
@@ -56,7 +108,9 @@ class SecondFactorMailTest extends MailFixture {
 
     assertThat(Person.guest(frontEnd).post("/v1/links/use", use).refusal())
         .isEqualTo("403 CODE_REQUIRED");
-    assertThat(confirm(link(phone.owner(), "new@example.org"), PASSWORD).refusal())
+    done(phone.owner().delete(EMAIL));
+next();
+assertThat(confirm(link(phone.owner(), "new@example.org"), PASSWORD).refusal())
         .isEqualTo("403 CODE_REQUIRED");
   }
 }

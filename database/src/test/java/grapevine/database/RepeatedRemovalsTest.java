@@ -35,12 +35,21 @@ import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.accounts.SetSecondFactorRule;
 import grapevine.ordering.accounts.SetStaffRole;
 import grapevine.ordering.accounts.StaffRole;
+import grapevine.ordering.audit.DeclaredActions;
+import grapevine.ordering.audit.RecordAction;
+import grapevine.ordering.cluster.ChangeSettings;
+import grapevine.ordering.cluster.MapServices;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
+import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.connections.BeginKeyChange;
 import grapevine.ordering.connections.Connections;
 import grapevine.ordering.connections.FinishKeyChange;
 import grapevine.ordering.connections.MailServer;
+import grapevine.ordering.connections.Safeguards;
 import grapevine.ordering.connections.SetMailServer;
+import grapevine.ordering.connections.SetSafeguards;
+import grapevine.ordering.connections.SetStripeConnection;
+import grapevine.ordering.connections.StripeConnection;
 import grapevine.ordering.erasure.ErasureList;
 import grapevine.ordering.erasure.ErasureScope;
 import grapevine.ordering.grants.AddressQuestion;
@@ -54,6 +63,9 @@ import grapevine.ordering.mail.MailQuery;
 import grapevine.ordering.mail.MailReader;
 import grapevine.ordering.mail.MailTokensAndHashes;
 import grapevine.ordering.mail.Recipient;
+import grapevine.ordering.office.AuditedAction;
+import grapevine.ordering.restaurants.PaymentTerms;
+import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.secondfactor.AccountNotice;
 import grapevine.ordering.secondfactor.EnrolSecondFactor;
 import grapevine.ordering.secondfactor.RemoveSecondFactor;
@@ -213,6 +225,38 @@ class RepeatedRemovalsTest {
         yield new Story(
             () -> force(new SetMailServer(null)),
             () -> read(state -> Connections.in(state)).mailServer() != null);
+      }
+      case STRIPE_KEY -> {
+        connectStripe("thief", 0);
+        yield new Story(
+            () -> connectStripe("owner", 1),
+            () -> read(state -> Connections.in(state)).stripe() != null);
+      }
+      case STRIPE_ACCOUNT -> {
+        setStripeAccount("acct_thief");
+        yield new Story(() -> setStripeAccount("acct_owner"), () -> stripeAccount().isPresent());
+      }
+      case PUBLIC_URL -> {
+        setPublicUrl("https://thief.invalid");
+        yield new Story(
+            () -> setPublicUrl("https://shop.invalid"), () -> settings().publicUrl() != null);
+      }
+      case PING_URL -> {
+        Safeguards old = Safeguards.NONE.withPingUrl("https://thief.invalid");
+        force(new SetSafeguards(old));
+        yield new Story(
+            () -> force(new SetSafeguards(old.withPingUrl("https://shop.invalid"))),
+            () -> read(state -> Connections.in(state)).safeguardsOrNone().pingUrl() != null);
+      }
+      case MAP_SERVICES -> {
+        setGeocoder("https://thief.invalid");
+        yield new Story(() -> setGeocoder("https://maps.invalid"), () -> settings().maps() != null);
+      }
+      case OPEN_DELIVERIES -> {
+        force(new ChangeSettings(null, null, true, null));
+        yield new Story(
+            () -> force(new ChangeSettings(null, null, false, null)),
+            () -> settings().openToCouriers());
       }
       case SECOND_FACTOR -> {
         enrol("first", 0);
@@ -391,8 +435,77 @@ class RepeatedRemovalsTest {
     force(new RevokeResetLinks("olga"));
     force(new SetMailServer(MAIL_SERVER));
     force(new SetMailServer(null));
+    connectStripe("first", 0);
+    connectStripe("second", 1);
+    setPublicUrl("https://first.invalid");
+    setPublicUrl("https://second.invalid");
 
     assertThat(list().removals()).isEmpty();
+  }
+
+  @Test
+  void a_setting_that_is_made_for_the_first_time_or_saved_again_is_no_removal() {
+    force(new RaiseFeatureLevel(FeatureLevel.LISTED_SETTING_REMOVALS));
+    for (int revision = 0; revision < 2; revision++) {
+      connectStripe("owner", revision);
+      setPublicUrl("https://shop.invalid");
+      setGeocoder("https://maps.invalid");
+    }
+
+    assertThat(list().removals()).isEmpty();
+  }
+
+  @Test
+  void a_stripe_account_counts_if_it_was_put_back_or_is_entered_after_the_restore()
+      throws IOException {
+    force(new RaiseFeatureLevel(FeatureLevel.LISTED_SETTING_REMOVALS));
+    setStripeAccount("acct_owner");
+    Path beforeTheft = backUp();
+    setStripeAccount("acct_thief");
+    Path duringTheft = backUp();
+    setStripeAccount("acct_owner");
+    ErasureList list = list();
+
+    restore(beforeTheft, list);
+    assertThat(stripeAccount()).contains("acct_owner");
+    restore(duringTheft, list);
+    assertThat(stripeAccount()).isEmpty();
+    setStripeAccount("acct_owner");
+    assertThat(stripeAccount()).contains("acct_owner");
+  }
+
+  private void connectStripe(String key, long revision) {
+    StripeConnection stripe =
+        new StripeConnection(new SecretBox.Sealed("c", key), null, null, true, List.of());
+    force(new SetStripeConnection(revision, stripe, false));
+  }
+
+  /** As a front end does it: first the audit entry, and then the causal update. */
+  private void setStripeAccount(String account) {
+    RestaurantEdit set = new RestaurantEdit.SetStripeAccount(SHOP, account, ++names);
+    AuditedAction action =
+        AuditedAction.of(AuditedAction.Kind.STRIPE_ACCOUNT_SET, null, SHOP, null);
+    force(
+        new RecordAction("entry" + names, null, 1, DeclaredActions.withDetails(action, set), null));
+    shop.take("set" + names, set);
+  }
+
+  private Optional<String> stripeAccount() {
+    return Optional.ofNullable(
+        read(state -> PaymentTerms.of(SHOP, new FactReader(state, false))).account());
+  }
+
+  private void setPublicUrl(String url) {
+    force(new ChangeSettings(null, null, null, null, null, url, null, null));
+  }
+
+  private void setGeocoder(String url) {
+    MapServices maps = new MapServices("", "", url);
+    force(new ChangeSettings(null, null, null, null, null, null, null, null, null, maps));
+  }
+
+  private Settings settings() {
+    return read(state -> new FactReader(state, false).settings());
   }
 
   private void enrol(String secret, int passwordTurn) {

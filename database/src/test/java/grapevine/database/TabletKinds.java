@@ -72,6 +72,7 @@ final class TabletKinds {
                 List.of(
                     Removal.of(Removal.Kind.TABLET, some.pick(TABLETS), restaurant(some), null)),
                 null,
+                null,
                 null));
     all.put(
         RecordLogPosition.class,

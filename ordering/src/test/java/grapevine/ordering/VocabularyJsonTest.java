@@ -1,5 +1,4 @@
 package grapevine.ordering;
-import grapevine.ordering.secondfactor.WarnOfAddressChange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -159,6 +158,7 @@ import grapevine.ordering.secondfactor.EnrolSecondFactor;
 import grapevine.ordering.secondfactor.RemoveSecondFactor;
 import grapevine.ordering.secondfactor.ReplaceRecoveryCodes;
 import grapevine.ordering.secondfactor.UseCode;
+import grapevine.ordering.secondfactor.WarnOfAddressChange;
 import grapevine.ordering.tablets.PairTablet;
 import grapevine.ordering.takings.CashUp;
 import grapevine.ordering.takings.CashUpDay;
@@ -233,8 +233,8 @@ class VocabularyJsonTest {
             new RemoveSecondFactor("a", true, notice),
             "{'op':'remove-second-factor','accountId':'a','reset':true" + end,
             new WarnOfAddressChange("a", notice),
-"{'op':'warn-of-address-change','accountId':'a'" + end,
-new SetSecondFactorRule("r", true),
+            "{'op':'warn-of-address-change','accountId':'a'" + end,
+            new SetSecondFactorRule("r", true),
             "{'op':'set-second-factor-rule','restaurantId':'r','requiredOfManagers':true}",
             new UseCode(HASH, 5),
             "{'op':'use-code','request':" + hash + ",'atMillis':5}",
@@ -975,7 +975,8 @@ new SetSecondFactorRule("r", true),
   @Test
   void a_repeated_removal_is_written_with_only_ids() {
     Removal password = new Removal(Removal.Kind.PASSWORD, "a", null, "s", 2, 7);
-    assertThat(Json.text(new RepeatRemovals(List.of(password), null, null)).replace('"', '\''))
+    assertThat(
+            Json.text(new RepeatRemovals(List.of(password), null, null, null)).replace('"', '\''))
         .isEqualTo(
             "{'op':'repeat-removals','removals':[{'kind':'PASSWORD','id':'a','remains':'s',"
                 + "'passwordTurn':2,'turn':7}]}");

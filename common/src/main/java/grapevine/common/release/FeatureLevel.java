@@ -53,6 +53,9 @@ public final class FeatureLevel {
   /** The list of erasures also has replaced or removed email addresses and mail servers. */
   public static final int LISTED_MAIL_REMOVALS = 13;
 
+  /** The list of erasures also has the replaced settings that send money or data to others. */
+  public static final int LISTED_SETTING_REMOVALS = 13;
+
   /** The decision itself refuses to give a role to somebody who does not work at the restaurant. */
   public static final int STAFF_ACCEPT = 13;
 

@@ -7,6 +7,7 @@ import grapevine.ordering.contacts.ContactReader;
 import grapevine.ordering.contacts.DroppedEmail;
 import grapevine.ordering.grants.Removal;
 import grapevine.ordering.migration.OldDecisions;
+import grapevine.ordering.restaurants.DroppedStripeAccount;
 import grapevine.ordering.state.CommittedState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -62,7 +63,8 @@ public final class RemovalReplay {
       mark = RestoreMark.next(restoreId, inBackup);
     }
     repeated.addAll(batch);
-    return Optional.of(new RepeatRemovals(batch, addressesOf(batch, state), mark));
+    return Optional.of(
+        new RepeatRemovals(batch, addressesOf(batch, state), stripeAccountsOf(batch, state), mark));
   }
 
   /** Call it after the erasures, so that it names nobody who was erased. */
@@ -79,6 +81,17 @@ public final class RemovalReplay {
       }
     }
     return addresses;
+  }
+
+  private static List<DroppedStripeAccount> stripeAccountsOf(
+      List<Removal> batch, CommittedState state) throws CommittedState.Outdated {
+    List<DroppedStripeAccount> accounts = new ArrayList<>();
+    for (Removal removal : batch) {
+      if (removal.kind() == Removal.Kind.STRIPE_ACCOUNT) {
+        DroppedStripeAccount.after(removal, state).ifPresent(accounts::add);
+      }
+    }
+    return accounts;
   }
 
   private static boolean isMissing(Removal removal, CommittedState state)

@@ -27,6 +27,7 @@ import grapevine.ordering.grants.Ending;
 import grapevine.ordering.grants.Removal;
 import grapevine.ordering.limits.BlockList;
 import grapevine.ordering.mail.ConfirmEmailAddress;
+import grapevine.ordering.restaurants.DroppedStripeAccount;
 import grapevine.ordering.tablets.RemoveTablet;
 import grapevine.ordering.webhooks.SetWebhookState;
 import grapevine.ordering.webhooks.Webhook;
@@ -42,11 +43,15 @@ import org.jspecify.annotations.Nullable;
  * @param removals in the order of their turns; empty if the backup lacks none
  * @param addresses the backup's email addresses of the accounts that have replaced theirs since;
  *     null in old data
+ * @param stripeAccounts the backup's Stripe accounts that were replaced since; null in old data
  * @param mark the {@link RestoreMark} of this restore; null in old data
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RepeatRemovals(
-    List<Removal> removals, @Nullable List<DroppedEmail> addresses, @Nullable String mark)
+    List<Removal> removals,
+    @Nullable List<DroppedEmail> addresses,
+    @Nullable List<DroppedStripeAccount> stripeAccounts,
+    @Nullable String mark)
     implements ForcedOperation {
   public static final OperationType TYPE =
       new OperationType("repeat-removals", RepeatRemovals.class);
@@ -56,6 +61,8 @@ public record RepeatRemovals(
   public RepeatRemovals {
     removals = Bounds.list("removals", removals, REMOVALS_MAX);
     addresses = addresses == null ? null : Bounds.list("addresses", addresses, REMOVALS_MAX);
+    stripeAccounts =
+        stripeAccounts == null ? null : Bounds.list("stripeAccounts", stripeAccounts, REMOVALS_MAX);
     Bounds.optional("mark", mark, Bounds.ID_CHARS);
   }
 
@@ -69,6 +76,9 @@ public record RepeatRemovals(
     }
     if (addresses != null) {
       addresses.forEach(address -> address.store(state));
+    }
+    if (stripeAccounts != null) {
+      stripeAccounts.forEach(account -> account.store(state));
     }
     if (mark != null) {
       RestoreMark.store(mark, state);
@@ -94,6 +104,12 @@ public record RepeatRemovals(
       case ADDRESS_QUESTION -> AddressQuestion.repeat(removal, state);
       case EMAIL_ADDRESS -> ConfirmEmailAddress.undo(id, state);
       case MAIL_SERVER -> new SetMailServer(null).decide(state);
+      case STRIPE_KEY -> RemovedSettings.clearStripeKey(state);
+      case PUBLIC_URL -> RemovedSettings.clearPublicUrl(state);
+      case PING_URL -> RemovedSettings.clearPingUrl(state);
+      case MAP_SERVICES -> RemovedSettings.clearMapServices(state);
+      case OPEN_DELIVERIES -> RemovedSettings.closeDeliveries(state);
+      case STRIPE_ACCOUNT -> ForcedResult.DONE; // stripeAccounts holds what is to be dropped
       case SECOND_FACTOR -> SecondFactor.repeat(removal, state);
       case SECOND_FACTOR_RULE ->
           new SetSecondFactorRule(id, Boolean.parseBoolean(removal.remains())).decide(state);

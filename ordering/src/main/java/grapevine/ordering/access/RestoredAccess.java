@@ -31,7 +31,8 @@ public record RestoredAccess(
     boolean hasDeletedOperator,
     boolean isListComplete) {
   /**
-   * @param name of the tablet, or of the person at work; null for anything and anybody else
+   * @param name of the tablet, or of the person at work, or the id of the restaurant with the
+   *     Stripe account; null for anything and anybody else
    */
   public record Repeated(Removal.Kind kind, @Nullable String name) {}
 
@@ -143,12 +144,15 @@ public record RestoredAccess(
     return """
         Everybody has to log in again, and to turn their notifications on again. Paired tablets go on. Whoever has a second factor needs new recovery codes.
         Access that was removed after %s backup is back. Ask each owner to check Settings > Access in the kitchen (/kitchen), and to repeat any change of a password, an email address or a second factor since then.
-        In the office, check the Stripe key, the Stripe accounts and the ping URL, which are those of the backup."""
+        In the office, check the Stripe key, the Stripe accounts, the mail server, the destination of backups and the ping URL."""
         .formatted(isListComplete ? "the newest" : "this");
   }
 
   private static Optional<String> nameOf(Removal removal, FactReader facts)
       throws CommittedState.Outdated {
+    if (removal.kind() == Removal.Kind.STRIPE_ACCOUNT) {
+      return Optional.of(removal.id());
+    }
     if (removal.kind() == Removal.Kind.TABLET) {
       return facts.tablet(removal.id()).map(Tablet::name).filter(name -> !name.isEmpty());
     }
@@ -180,6 +184,15 @@ public record RestoredAccess(
       case EMAIL_ADDRESS -> "replaced or removed email addresses, which people must enter again";
       case MAIL_SERVER ->
           "replaced or removed mail servers (no email goes out until you connect one in the office)";
+      case STRIPE_KEY ->
+          "replaced or removed Stripe keys (connect Stripe in the office, and switch online payments on again; until then, no lost payment is found)";
+      case PUBLIC_URL ->
+          "replaced public addresses (serve sets its own; otherwise no email goes out until you enter one in the office)";
+      case PING_URL -> "replaced or removed ping URLs (enter yours again in the office)";
+      case MAP_SERVICES -> "replaced or removed map services (turn them on again in the office)";
+      case OPEN_DELIVERIES -> "deliveries that were open to all approved couriers";
+      case STRIPE_ACCOUNT ->
+          "restaurants whose Stripe account was set (if it differs from the backup's, enter it again in the office)";
       case SECOND_FACTOR -> "second factors that were set up, replaced or removed";
       case SECOND_FACTOR_RULE -> "changes of whether managers need a second factor";
     };

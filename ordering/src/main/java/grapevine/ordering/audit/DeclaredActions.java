@@ -1,5 +1,6 @@
 package grapevine.ordering.audit;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.Operation;
 import grapevine.ordering.access.KeepAccess;
@@ -9,6 +10,7 @@ import grapevine.ordering.accounts.RedeemLink;
 import grapevine.ordering.accounts.SecondFactor;
 import grapevine.ordering.accounts.SetSecondFactorRule;
 import grapevine.ordering.accounts.SetStaffRole;
+import grapevine.ordering.grants.Removal;
 import grapevine.ordering.office.AuditEntry;
 import grapevine.ordering.office.AuditedAction;
 import grapevine.ordering.restaurants.RestaurantEdit;
@@ -28,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class DeclaredActions {
+  private static final String STRIPE_ACCOUNT = "stripeAccount";
+
   private DeclaredActions() {}
 
   /** Adds what the operation itself says. */
@@ -36,7 +40,7 @@ public final class DeclaredActions {
       return about(action, set.accountId(), set.restaurantId()).with("job", set.job());
     }
     if (operation instanceof RestaurantEdit.SetStripeAccount set) {
-      return action.with("stripeAccount", set.account());
+      return action.with(STRIPE_ACCOUNT, set.account());
     }
     if (operation instanceof AddWebhook add) {
       return about(action, null, add.restaurantId()).with("webhookId", add.id());
@@ -93,6 +97,20 @@ public final class DeclaredActions {
           .map(link -> new AuditEntry(link.accountId(), entry.atMillis(), entry.deed()));
     }
     return Optional.of(entry);
+  }
+
+  /**
+   * What a restore must repeat of this action. A Stripe account is set by a causal update, so its
+   * audit entry is the only decision that can list the change.
+   */
+  static Optional<Removal> removalIn(AuditedAction action) {
+    if (action.kind() != AuditedAction.Kind.STRIPE_ACCOUNT_SET || action.restaurantId() == null) {
+      return Optional.empty();
+    }
+    JsonNode account = action.details().get(STRIPE_ACCOUNT);
+    String remains = account == null ? null : account.asText();
+    return Optional.of(
+        Removal.of(Removal.Kind.STRIPE_ACCOUNT, action.restaurantId(), null, remains));
   }
 
   private static AuditedAction about(

@@ -8,6 +8,7 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
+import grapevine.ordering.grants.AccessRecorder;
 import grapevine.ordering.office.AuditEntry;
 import grapevine.ordering.office.AuditedAction;
 import grapevine.protocol.CallId;
@@ -57,6 +58,7 @@ public record RecordAction(
     ForcedResult result = forced().map(it -> it.decide(state)).orElse(ForcedResult.DONE);
     if (result instanceof ForcedResult.Done) {
       entry.ifPresent(done -> done.keep(entryId, state));
+      DeclaredActions.removalIn(action).ifPresent(new AccessRecorder(state)::recordRemoval);
     }
     return result;
   }

@@ -5,6 +5,8 @@ import grapevine.common.region.Region;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
+import grapevine.ordering.grants.AccessRecorder;
+import grapevine.ordering.grants.Removal;
 import grapevine.protocol.Update;
 
 /**
@@ -106,6 +108,27 @@ public record ChangeSettings(
     // A fee's amounts are in the currency that the cluster has now.
     boolean fixesRegion = region != null || (serviceFee != null && serviceFee.maxPence() > 0);
     state.keep(SettingsFact.KEY, fixesRegion ? after.withFixedRegion() : after);
+    listRemovals(old, new AccessRecorder(state));
     return ForcedResult.DONE;
+  }
+
+  /** A restore must not send links or customers' addresses to where they no longer go. */
+  private void listRemovals(ChangeSettings old, AccessRecorder access) {
+    if (replaces(publicUrl, old.publicUrl)) {
+      access.recordRemoval(Removal.ofCluster(Removal.Kind.PUBLIC_URL));
+    }
+    if (maps != null
+        && old.maps != null
+        && (replaces(maps.tileUrl(), old.maps.tileUrl())
+            || replaces(maps.geocoderUrl(), old.maps.geocoderUrl()))) {
+      access.recordRemoval(Removal.ofCluster(Removal.Kind.MAP_SERVICES));
+    }
+    if (Boolean.FALSE.equals(openToCouriers) && Boolean.TRUE.equals(old.openToCouriers)) {
+      access.recordRemoval(Removal.ofCluster(Removal.Kind.OPEN_DELIVERIES));
+    }
+  }
+
+  private static boolean replaces(String url, String oldUrl) {
+    return url != null && oldUrl != null && !oldUrl.isEmpty() && !url.equals(oldUrl);
   }
 }

@@ -34,7 +34,7 @@ public record SetMailServer(@Nullable MailServer server) implements ForcedOperat
         && (after == null
             || !after.host().equals(old.host())
             || !Objects.equals(after.user(), old.user()))) {
-      new AccessRecorder(state).recordRemoval(Removal.of(Removal.Kind.MAIL_SERVER, "cluster"));
+      new AccessRecorder(state).recordRemoval(Removal.ofCluster(Removal.Kind.MAIL_SERVER));
     }
     return ForcedResult.DONE;
   }

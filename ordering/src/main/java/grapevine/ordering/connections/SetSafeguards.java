@@ -5,6 +5,8 @@ import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.OperationType;
+import grapevine.ordering.grants.AccessRecorder;
+import grapevine.ordering.grants.Removal;
 
 /** Forced update: stores the next revision of the safeguards. Any other revision is superseded. */
 public record SetSafeguards(Safeguards safeguards) implements ForcedOperation {
@@ -23,6 +25,10 @@ public record SetSafeguards(Safeguards safeguards) implements ForcedOperation {
     state.keep(
         Connections.KEY,
         new Connections(before.mailServer(), before.stripe(), before.stripeRevision(), safeguards));
+    String oldPingUrl = before.safeguardsOrNone().pingUrl();
+    if (oldPingUrl != null && !oldPingUrl.equals(safeguards.pingUrl())) {
+      new AccessRecorder(state).recordRemoval(Removal.ofCluster(Removal.Kind.PING_URL));
+    }
     return ForcedResult.DONE;
   }
 }

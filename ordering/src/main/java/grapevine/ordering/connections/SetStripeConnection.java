@@ -5,6 +5,8 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.cluster.ChangeSettings;
+import grapevine.ordering.grants.AccessRecorder;
+import grapevine.ordering.grants.Removal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,10 @@ public record SetStripeConnection(
     state.keep(
         Connections.KEY,
         new Connections(before.mailServer(), stripe, revision + 1, before.safeguards()));
+    StripeConnection old = before.stripe();
+    if (old != null && (stripe == null || !stripe.key().equals(old.key()))) {
+      new AccessRecorder(state).recordRemoval(Removal.ofCluster(Removal.Kind.STRIPE_KEY));
+    }
     return endsOnlinePayments ? PAYMENTS_OFF.decide(state) : ForcedResult.DONE;
   }
 }

@@ -61,7 +61,20 @@ public record Removal(
      * Whether an account's address gets reset links. The reason that stops them remains, until it
      * is kept.
      */
-    ADDRESS_QUESTION;
+    ADDRESS_QUESTION,
+    /** The earlier Stripe key. The id is always {@code cluster}, as for the next four. */
+    STRIPE_KEY,
+    /** The earlier public address, to which the links in emails lead. */
+    PUBLIC_URL,
+    PING_URL,
+    /** The earlier tile server or geocoder, which learn where customers live. */
+    MAP_SERVICES,
+    /** The setting that offered deliveries to couriers who are not on the staff. */
+    OPEN_DELIVERIES,
+    /**
+     * A restaurant's earlier Stripe account. The id is the restaurant's. The new one can remain.
+     */
+    STRIPE_ACCOUNT;
 
     /** The feature level from which a shop lists removals of this kind. */
     public int level() {
@@ -69,6 +82,8 @@ public record Removal(
         case EMAIL_ADDRESS, MAIL_SERVER -> FeatureLevel.LISTED_MAIL_REMOVALS;
         case SECOND_FACTOR, SECOND_FACTOR_RULE -> FeatureLevel.SECOND_FACTOR;
         case ADDRESS_QUESTION -> FeatureLevel.ADDRESS_QUESTIONS;
+        case STRIPE_KEY, PUBLIC_URL, PING_URL, MAP_SERVICES, OPEN_DELIVERIES, STRIPE_ACCOUNT ->
+            FeatureLevel.LISTED_SETTING_REMOVALS;
         default -> FeatureLevel.FLOOR;
       };
     }
@@ -90,6 +105,11 @@ public record Removal(
 
   public static Removal of(Kind kind, String id) {
     return of(kind, id, null, null);
+  }
+
+  /** For a kind of which the whole cluster has only one. */
+  public static Removal ofCluster(Kind kind) {
+    return of(kind, "cluster");
   }
 
   public Removal withPasswordTurn(int next) {

@@ -77,13 +77,7 @@ public record PaymentTerms(
             .map(RestaurantEdit.SetPaymentMethods::methods)
             .orElse(isInvented ? List.of(PaymentMethod.values()) : List.of());
     Settings settings = facts.settings();
-    Optional<RestaurantEdit.SetStripeAccount> given =
-        LastWriteRegisters.remembered(
-            RestaurantEdit.SetStripeAccount.class,
-            RestaurantEdit.SetStripeAccount.KIND,
-            RestaurantEdit::restaurantId,
-            restaurantId,
-            facts.committed());
+    Optional<RestaurantEdit.SetStripeAccount> given = givenAccount(restaurantId, facts.committed());
     // A change of the business must not send a restaurant's money to somebody else, and an invented
     // restaurant must not take real money.
     boolean usesKeysAccount =
@@ -92,6 +86,9 @@ public record PaymentTerms(
         given
             .map(RestaurantEdit.SetStripeAccount::account)
             .orElse(usesKeysAccount ? "" : isInvented && given.isEmpty() ? DEMO_ACCOUNT : null);
+    if (given.isPresent() && DroppedStripeAccount.isDropped(given.get(), facts)) {
+      account = null;
+    }
     boolean hasTestKey = hasTestKey(facts);
     boolean canMarkOrders = facts.committed().level() >= FeatureLevel.TEST_ORDERS;
     // An order without the mark would count as paid. "Off" is an answer that front ends of the
@@ -105,6 +102,16 @@ public record PaymentTerms(
         hasTestKey && canMarkOrders
             ? new TestMode(restaurantId, facts.ownerOf(restaurantId).orElse(null))
             : null);
+  }
+
+  static Optional<RestaurantEdit.SetStripeAccount> givenAccount(
+      String restaurantId, CommittedState state) throws CommittedState.Outdated {
+    return LastWriteRegisters.remembered(
+        RestaurantEdit.SetStripeAccount.class,
+        RestaurantEdit.SetStripeAccount.KIND,
+        RestaurantEdit::restaurantId,
+        restaurantId,
+        state);
   }
 
   /** A key in a file wins over the one from the office. */

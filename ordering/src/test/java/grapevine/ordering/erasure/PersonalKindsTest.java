@@ -84,6 +84,7 @@ class PersonalKindsTest {
       last-erasure comparison money-cases quarters stock stocktake shop-address address-of-shop
       erasure-emptied record retention voucher vouchers vouchers-of webhook webhooks
       delivered last-batch journal journal-day cash-up marketplace-terms invitations tablet tablets
+      dropped-email dropped-stripe-account
       grant access-ending removal second-factor-rule blocks promised refused-number
       """;
 

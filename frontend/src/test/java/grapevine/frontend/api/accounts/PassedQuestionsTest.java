@@ -121,7 +121,7 @@ class PassedQuestionsTest {
   @Test
   void after_a_restore_the_operator_who_has_served_longest_can_answer() {
     operator(operator(site, "vera"), "xena");
-    frontEnd.cluster().force(new RepeatRemovals(List.of(), null, null));
+    frontEnd.cluster().force(new RepeatRemovals(List.of(), null, null, null));
 
     assertThat(keep(site.logIn("xena", PASSWORD), "vera").text("detail"))
         .contains("Ask the operator vera");

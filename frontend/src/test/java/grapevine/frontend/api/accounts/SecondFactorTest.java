@@ -226,7 +226,7 @@ class SecondFactorTest {
 
   @Test
   void a_restore_brings_back_no_recovery_code() {
-    frontEnd.cluster().force(new RepeatRemovals(List.of(), null, null));
+    frontEnd.cluster().force(new RepeatRemovals(List.of(), null, null, null));
 
     assertThat(logIn(phone.recoveryCode(0)).text("detail")).contains("ends all recovery codes");
     Person owner = Person.guest(frontEnd).withSessionOf(logIn(phone.code()));
@@ -237,7 +237,7 @@ class SecondFactorTest {
   @Test
   void after_a_restore_every_way_to_get_a_session_gives_one_that_works() {
     Person kim = Person.account(frontEnd, "kim", Role.CUSTOMER);
-    frontEnd.cluster().force(new RepeatRemovals(List.of(), null, "mark"));
+    frontEnd.cluster().force(new RepeatRemovals(List.of(), null, null, "mark"));
     frontEnd.skipMillis(5_000);
     assertThat(kim.get(FACTOR).refusal()).isEqualTo("401 SESSION_INVALID");
 
@@ -273,15 +273,19 @@ class SecondFactorTest {
   void one_recovery_code_is_enough_to_reset_the_password_and_get_in() {
     String secret =
         shop.operator().post("/v1/links", "{'purpose':'RESET','account':'owner'}").text("secret");
-    String use = "{'secret':'" + secret + "','password':'%s','code':'" + phone.recoveryCode(0) + "'}";
+    String use =
+        "{'secret':'" + secret + "','password':'%s','code':'" + phone.recoveryCode(0) + "'}";
     Person holder = Person.guest(frontEnd);
 
     for (int attempt = 0; attempt < 2; attempt++) {
       HttpAnswer reset = holder.post("/v1/links/use", use.formatted("olives and oil"), "k");
       String bearer = "Bearer " + done(reset).at("/login/session").asText();
-assertThat(frontEnd.get(FACTOR, "Authorization", bearer).text("recoveryCodesLeft")).isEqualTo("9");
+      assertThat(frontEnd.get(FACTOR, "Authorization", bearer).text("recoveryCodesLeft"))
+          .isEqualTo("9");
     }
-    assertThat(done(holder.post("/v1/links/use", use.formatted("another password"), "k")).has("login")).isFalse();
+    assertThat(
+            done(holder.post("/v1/links/use", use.formatted("another password"), "k")).has("login"))
+        .isFalse();
   }
 
   @Test
@@ -340,7 +344,8 @@ assertThat(frontEnd.get(FACTOR, "Authorization", bearer).text("recoveryCodesLeft
 
     done(manager.get(shop.path() + "/orders"));
     assertThat(manager.get(FACTOR).text("required")).isEqualTo("true");
-assertThat(manager.get("/v1/sessions").json().at("/secondFactorMissingAt/0").asText()).isEqualTo(shop.id());
+    assertThat(manager.get("/v1/sessions").json().at("/secondFactorMissingAt/0").asText())
+        .isEqualTo(shop.id());
     assertThat(manager.get(shop.path() + "/takings").refusal())
         .isEqualTo("403 SECOND_FACTOR_REQUIRED");
     assertThat(manager.post(shop.path() + "/tablets", "{'name':'Till'}").refusal())

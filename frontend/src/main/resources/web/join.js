@@ -1,7 +1,7 @@
 // The page for single-use links (/join#SECRET): invitations and password resets. It redeems the link, logs the user in and
 // opens the page for their role.
 
-import {askAboutAddress} from './accounts/address-question.js';
+import {askAboutAddress} from './contacts/address-question.js';
 import {saving} from './restaurants/kitchen-form.js';
 import {account, ask, get, logIn, logOut, post} from './shared/api.js';
 import {startBanner} from './shared/banner.js';

@@ -5,7 +5,7 @@ import {account, call, newKey} from '../shared/api.js';
 import {fill, h, notice} from '../shared/dom.js';
 import {t} from '../shared/i18n.js';
 import {toCheckList} from './access-to-check.js';
-import {addressQuestion} from './address-question.js';
+import {addressQuestion} from '../contacts/address-question.js';
 
 /** @typedef {import('./access-entries.js').Entry} Entry */
 

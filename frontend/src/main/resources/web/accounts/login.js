@@ -6,7 +6,7 @@ import {button, field, h, notice, submitted} from '../shared/dom.js';
 import {t, tParts} from '../shared/i18n.js';
 import {privacyLink} from '../shared/privacy-link.js';
 import {read} from '../shared/store.js';
-import {askAboutAddress} from './address-question.js';
+import {askAboutAddress} from '../contacts/address-question.js';
 import {forgotten} from './forgotten.js';
 import {logOutEverywhere} from './log-out-everywhere.js';
 import {changePassword} from './password.js';

@@ -1,6 +1,6 @@
 // The fields and notices for a customer's email address: at checkout, at sign-up, on the order page and in the account.
 
-import {addressQuestion, onAddressChange} from '../accounts/address-question.js';
+import {addressQuestion, onAddressChange} from './address-question.js';
 import {get, post, put, remove, wait} from '../shared/api.js';
 import {button, field, fill, h, notice, submitted} from '../shared/dom.js';
 import {when} from '../shared/format.js';

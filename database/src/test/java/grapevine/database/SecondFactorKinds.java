@@ -1,5 +1,4 @@
 package grapevine.database;
-import grapevine.ordering.secondfactor.WarnOfAddressChange;
 
 import grapevine.common.Hash128;
 import grapevine.common.security.SecretBox;
@@ -14,6 +13,7 @@ import grapevine.ordering.secondfactor.RemoveSecondFactor;
 import grapevine.ordering.secondfactor.ReplaceRecoveryCodes;
 import grapevine.ordering.secondfactor.SecondFactorQuery;
 import grapevine.ordering.secondfactor.UseCode;
+import grapevine.ordering.secondfactor.WarnOfAddressChange;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,8 +45,11 @@ final class SecondFactorKinds {
         RemoveSecondFactor.class,
         (some, call) ->
             new RemoveSecondFactor(account(some), some.chance(0.5), notice(some, call)));
-    all.put(WarnOfAddressChange.class, (some, call) -> new WarnOfAddressChange(account(some), notice(some, call)));
-all.put(SetSecondFactorRule.class,
+    all.put(
+        WarnOfAddressChange.class,
+        (some, call) -> new WarnOfAddressChange(account(some), notice(some, call)));
+    all.put(
+        SetSecondFactorRule.class,
         (some, call) -> new SetSecondFactorRule(some.pick(Universe.RESTAURANTS), some.chance(0.7)));
     all.put(
         UseCode.class, (some, call) -> new UseCode(new Hash128(0, some.below(2)), some.millis()));

@@ -1,8 +1,4 @@
 package grapevine.frontend;
-import grapevine.ordering.accounts.SecondFactor;
-import grapevine.ordering.secondfactor.EnrolSecondFactor;
-import grapevine.ordering.secondfactor.AccountNotice;
-import grapevine.frontend.secondfactor.AppSecret;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,12 +14,14 @@ import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.Pictures;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.secondfactor.AppSecret;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.ApproveCourier;
 import grapevine.ordering.accounts.IssueLink;
 import grapevine.ordering.accounts.OneTimeLink;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.SecondFactor;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.SessionSigner;
 import grapevine.ordering.accounts.SetStaffRole;
@@ -46,6 +44,8 @@ import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.ordering.restaurants.RestaurantEdit;
+import grapevine.ordering.secondfactor.AccountNotice;
+import grapevine.ordering.secondfactor.EnrolSecondFactor;
 import grapevine.ordering.takings.RecordDiscrepancy;
 import grapevine.ordering.takings.TillLog;
 import grapevine.ordering.vouchers.IssueVoucher;
@@ -169,7 +169,10 @@ final class Scene {
     String path = sample.operation().path();
     needsSecondFactor = path.equals("/v1/second-factor/recovery-codes") && !isRefused;
     enrols = sample.operation().method().equals("PUT") && path.equals("/v1/second-factor");
-    needsTwin = enrols || needsSecondFactor || List.of("/v1/password", "/v1/sessions/others").contains(path);
+    needsTwin =
+        enrols
+            || needsSecondFactor
+            || List.of("/v1/password", "/v1/sessions/others").contains(path);
     needsAddress = path.equals("/v1/email/kept");
     if (path.endsWith("/approval") || path.endsWith("/staff/{name}")) {
       names.put("name", "courier" + number);
@@ -456,7 +459,7 @@ final class Scene {
     String customerId = account + number;
     if (needsTwin) {
       signUp(frontEnd, account, customerId);
-giveSecondFactor(customerId);
+      giveSecondFactor(customerId);
     }
     giveAddress(account);
     return SESSIONS.sign(
@@ -483,7 +486,7 @@ giveSecondFactor(customerId);
   private String signedUp(Session session) {
     giveAddress(session.accountId());
     frontEnd.cluster().signUp(session);
-giveSecondFactor(session.accountId());
+    giveSecondFactor(session.accountId());
     return SESSIONS.sign(session);
   }
 
@@ -495,8 +498,8 @@ giveSecondFactor(session.accountId());
     long now = frontEnd.nowMillis();
     String id = "s-" + UUID.randomUUID();
     // An enrolment ends the sessions of the first turn.
-Integer turn = needsSecondFactor ? 1 : null;
-return new Session(id, account, account, role, customerId, now, now + lifeMillis, turn);
+    Integer turn = needsSecondFactor ? 1 : null;
+    return new Session(id, account, account, role, customerId, now, now + lifeMillis, turn);
   }
 
   /** The name of the customer's account. */

@@ -315,7 +315,7 @@ public final class FrontEndFailover implements AutoCloseable {
       return attempt;
     }
     if (refused.problem().code().startsWith("SESSION_") && login != null) {
-      
+
       if (session.isForeign()) {
         session.startAnew();
         notice.accept("You are not logged in at this cluster.");
@@ -323,7 +323,9 @@ public final class FrontEndFailover implements AutoCloseable {
         notice.accept("You are no longer logged in.");
       }
       // Only the cluster's credential can do without the account. A retry must keep its sender.
-      return call.credential() != null && !lost ? attemptWithSession(frontEnd, call, null, false) : attempt;
+      return call.credential() != null && !lost
+          ? attemptWithSession(frontEnd, call, null, false)
+          : attempt;
     }
     if (refused.problem().status() != 400) {
       return attempt;

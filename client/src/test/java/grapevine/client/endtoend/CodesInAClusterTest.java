@@ -33,7 +33,8 @@ class CodesInAClusterTest {
   @Test
   void another_front_end_gives_no_second_use_and_no_more_guesses() throws Exception {
     // Wrong codes are counted for each day, so the test must not span midnight.
-    cluster.setTimeOfDay(cluster.clock().instant().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(1)));
+    cluster.setTimeOfDay(
+        cluster.clock().instant().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(1)));
     String secret = Files.writeString(folder.resolve("secret"), phone.base32()).toString();
     assertThat(run(1, "account", "create", "Sam")).isZero();
     assertThat(run(1, "login", "Sam")).isZero();
@@ -57,7 +58,7 @@ class CodesInAClusterTest {
   private int logInAsStranger(int frontEnd, String code) throws Exception {
     cluster.awaitConvergence();
     Files.deleteIfExists(folder.resolve("grapevine").resolve("session.json"));
- return run(frontEnd, "login", "Sam", "--code", code);
+    return run(frontEnd, "login", "Sam", "--code", code);
   }
 
   private int run(int frontEnd, String... arguments) {

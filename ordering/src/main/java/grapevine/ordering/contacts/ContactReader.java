@@ -66,7 +66,10 @@ public record ContactReader(FactReader facts) {
       throws CommittedState.Outdated {
     long key = ContactKeys.ofPerson(person);
     List<SetEmail> changes =
-        facts.committed().newest(RowIndex.SUBJECT, key, SetEmail.KIND, ListCursor.START, CHANGES_MAX).stream()
+        facts
+            .committed()
+            .newest(RowIndex.SUBJECT, key, SetEmail.KIND, ListCursor.START, CHANGES_MAX)
+            .stream()
             .flatMap(row -> row.as(SetEmail.class).stream())
             .filter(set -> set.person().equals(person))
             .toList();

@@ -79,7 +79,13 @@ public enum AccountMailKind {
   boolean isWarning() {
     return switch (this) {
       case CONFIRM, RESET, RESET_STOPPED, TEST -> false;
-      case SECOND_FACTOR_ENROLLED, SECOND_FACTOR_REPLACED, SECOND_FACTOR_REMOVED, SECOND_FACTOR_RESET, RECOVERY_CODES_REPLACED, ADDRESS_CHANGED -> true;
+      case SECOND_FACTOR_ENROLLED,
+          SECOND_FACTOR_REPLACED,
+          SECOND_FACTOR_REMOVED,
+          SECOND_FACTOR_RESET,
+          RECOVERY_CODES_REPLACED,
+          ADDRESS_CHANGED ->
+          true;
     };
   }
 

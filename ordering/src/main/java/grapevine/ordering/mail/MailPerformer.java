@@ -138,11 +138,12 @@ public record MailPerformer(MailSender sender, MailTokensAndHashes keys, boolean
       return now;
     }
     String address = AccountMailKind.addressOf(action.task());
-    return new ContactReader(facts).emailsReplacedSince(person, action.wantedAtMillis()).stream()
-        .filter(old -> keys.hashes(old.email()).address().equals(address))
-        .findFirst()
-        .map(old -> new Recipient(old, now.accountName(), address, null))
-        .orElse(now);
+    return new ContactReader(facts)
+        .emailsReplacedSince(person, action.wantedAtMillis()).stream()
+            .filter(old -> keys.hashes(old.email()).address().equals(address))
+            .findFirst()
+            .map(old -> new Recipient(old, now.accountName(), address, null))
+            .orElse(now);
   }
 
   private Draft ofOrder(Action action, MailReader reader, long nowMillis)

@@ -15,7 +15,7 @@ public final class SecondFactorOperationTypes {
               new OperationType("remove-second-factor", RemoveSecondFactor.class),
               new OperationType("set-second-factor-rule", SetSecondFactorRule.class),
               new OperationType("warn-of-address-change", WarnOfAddressChange.class),
-new OperationType("use-code", UseCode.class),
+              new OperationType("use-code", UseCode.class),
               new OperationType("count-wrong-code", CountWrongCode.class))
           .map(type -> type.since(FeatureLevel.SECOND_FACTOR))
           .toList();

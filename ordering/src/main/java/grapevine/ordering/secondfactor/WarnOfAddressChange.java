@@ -1,10 +1,10 @@
 package grapevine.ordering.secondfactor;
 
 import grapevine.ordering.Bounds;
-import grapevine.ordering.mail.AccountMailKind;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
+import grapevine.ordering.mail.AccountMailKind;
 
 /**
  * Forced update: tells an account's confirmed address that it is being replaced or removed. A thief

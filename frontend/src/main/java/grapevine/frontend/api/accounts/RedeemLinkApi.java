@@ -1,6 +1,6 @@
 package grapevine.frontend.api.accounts;
-import com.fasterxml.jackson.annotation.JsonInclude;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ClusterEndpointWrapper;
@@ -33,7 +33,8 @@ record RedeemLinkApi(
     ClusterEndpointWrapper calls,
     PasswordHasher passwords,
     FailedLoginLimits attempts,
-    CodeCheck codes, SessionOpener opener) {
+    CodeCheck codes,
+    SessionOpener opener) {
   void addTo(Router router) {
     router
         .bind("lookUpOneTimeLink", request -> calls.answerGuest(request, RedeemLinkApi::look))
@@ -106,7 +107,8 @@ record RedeemLinkApi(
                                     call.salted(new RetryFingerprint(id, body.name())),
                                     operation)
                                 .thenRun(() -> forget(operation, found)))
-                    .thenCompose(done -> ApiCallContext.afterAWrite(redeemed(call, id, found, body))));
+                    .thenCompose(
+                        done -> ApiCallContext.afterAWrite(redeemed(call, id, found, body))));
   }
 
   /** A mailbox or a reset link alone must not open an account that has a second factor. */
@@ -201,16 +203,23 @@ record RedeemLinkApi(
                     .orElseThrow(() -> ProblemCode.LINK_GONE.refused()));
   }
 
-  private record Reset(@JsonUnwrapped ShownLink link, List<ShownAccess> toCheck, @JsonInclude(JsonInclude.Include.NON_NULL) SessionOpener.LoggedIn login) {}
+  private record Reset(
+      @JsonUnwrapped ShownLink link,
+      List<ShownAccess> toCheck,
+      @JsonInclude(JsonInclude.Include.NON_NULL) SessionOpener.LoggedIn login) {}
 
-  private CompletableFuture<Reply> redeemed(ApiCallContext call, String id, AccountQuery.FoundLink found, RedeemRequest body) {
+  private CompletableFuture<Reply> redeemed(
+      ApiCallContext call, String id, AccountQuery.FoundLink found, RedeemRequest body) {
     if (found.link().invites()) {
       return shown(call, id, found);
     }
     ShownLink link = ShownLink.of(id, found.link(), null, found.accountName());
     return AccessToCheck.addressOf(call, found.link().accountId(), Ending.NEW_PASSWORD)
-        .thenCompose(toCheck -> loginAfterReset(call, found.accountName(), body)
- .thenApply(login -> Reply.json(200, new Reset(link, toCheck, login.orElse(null)))));
+        .thenCompose(
+            toCheck ->
+                loginAfterReset(call, found.accountName(), body)
+                    .thenApply(
+                        login -> Reply.json(200, new Reset(link, toCheck, login.orElse(null)))));
   }
 
   /**
@@ -231,8 +240,9 @@ record RedeemLinkApi(
                   .require(call, name, body.password(), body.code())
                   .thenCompose(right -> opener.open(call, account))
                   .thenApply(session -> Optional.of(opener.loggedIn(call.request(), session)))
-// The reset is done all the same. The client then logs in, and learns what is wrong.
-.exceptionally(refused -> Optional.empty());
+                  // The reset is done all the same. The client then logs in, and learns what is
+                  // wrong.
+                  .exceptionally(refused -> Optional.empty());
             });
   }
 

@@ -1,7 +1,6 @@
 package grapevine.frontend.api.accounts;
-import java.util.Set;
-import com.fasterxml.jackson.annotation.JsonInclude;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.CallerPermissions;
@@ -29,6 +28,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
@@ -98,7 +98,7 @@ record SessionApi(
       Map<String, StaffRole> jobs,
       Map<String, List<Permission>> permissions,
       boolean deliversForAll,
-@JsonInclude(JsonInclude.Include.NON_NULL) Set<String> secondFactorMissingAt) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) Set<String> secondFactorMissingAt) {}
 
   private CompletableFuture<Reply> logIn(ApiRequest request) {
     return calls.answerGuest(
@@ -159,7 +159,10 @@ record SessionApi(
                                 owned,
                                 viewer.jobs(),
                                 permissions(viewer),
-                                viewer.deliversForAll(), viewer.rights() == null ? null : viewer.rights().secondFactorMissingAt())))
+                                viewer.deliversForAll(),
+                                viewer.rights() == null
+                                    ? null
+                                    : viewer.rights().secondFactorMissingAt())))
         .thenApply(me -> calls.renewGuest(Reply.json(200, me), call.request()));
   }
 

@@ -1,11 +1,9 @@
 package grapevine.frontend.api.mail;
-import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.secondfactor.AccountNotice;
-import grapevine.ordering.secondfactor.WarnOfAddressChange;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
 import grapevine.common.InvalidFieldException;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterEndpointWrapper;
@@ -28,6 +26,8 @@ import grapevine.ordering.mail.MailTokensAndHashes;
 import grapevine.ordering.mail.Recipient;
 import grapevine.ordering.mail.RequestConfirmationMail;
 import grapevine.ordering.mail.UnsentReason;
+import grapevine.ordering.secondfactor.AccountNotice;
+import grapevine.ordering.secondfactor.WarnOfAddressChange;
 import grapevine.ordering.text.EmailParser;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -172,7 +172,7 @@ record EmailApi(ClusterEndpointWrapper calls, MailTokensAndHashes keys) {
     // The address is set last, because a retry that finds it does nothing.
     return endResetLinks(call, before.recipient())
         .thenCompose(ended -> warnOldAddress(call, before.recipient(), set))
-.thenCompose(warned -> answerQuestion(call, before, false))
+        .thenCompose(warned -> answerQuestion(call, before, false))
         .thenCompose(
             answered ->
                 isMove
@@ -192,8 +192,11 @@ record EmailApi(ClusterEndpointWrapper calls, MailTokensAndHashes keys) {
         .thenAccept(ruled -> ForcedCall.requireDone(ruled.result()));
   }
 
-  private CompletableFuture<?> warnOldAddress(ApiCallContext call, Recipient before, SetEmail change) {
-    if (before.accountName() == null || !before.isConfirmed(keys) || call.level() < FeatureLevel.SECOND_FACTOR) {
+  private CompletableFuture<?> warnOldAddress(
+      ApiCallContext call, Recipient before, SetEmail change) {
+    if (before.accountName() == null
+        || !before.isConfirmed(keys)
+        || call.level() < FeatureLevel.SECOND_FACTOR) {
       return CompletableFuture.completedFuture(null);
     }
     Hash128 callId = call.callIdOfStep("address-warning");

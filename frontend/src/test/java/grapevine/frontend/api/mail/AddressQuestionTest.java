@@ -42,8 +42,8 @@ class AddressQuestionTest extends MailFixture {
     assertNoResetLink();
     assertThat(ann.logIn("Ann", NEW).get(EMAIL).text("reasonToCheck")).isEqualTo("NEW_PASSWORD");
     done(ann.delete(EMAIL));
-assertWarned(THIEF);
-reset(THIEF);
+    assertWarned(THIEF);
+    reset(THIEF);
     assertThat(sent()).isEmpty();
   }
 

@@ -75,8 +75,8 @@ class PasswordResetApiTest extends MailFixture {
 
     done(ann.put(EMAIL, body("new@example.org")));
     assertWarned(ANN);
-assertGone(old);
-done(ann.put(EMAIL, body(ANN)));
+    assertGone(old);
+    done(ann.put(EMAIL, body(ANN)));
 
     assertGone(old);
     done(use(resetLink()));

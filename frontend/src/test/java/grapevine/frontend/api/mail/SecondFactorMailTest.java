@@ -1,16 +1,16 @@
 package grapevine.frontend.api.mail;
-import grapevine.common.release.FeatureLevel;
-import java.time.Duration;
 
 import static grapevine.frontend.fake.FakeCluster.PASSWORD;
 import static grapevine.frontend.fake.Shop.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.Phone;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.mail.Mail;
 import grapevine.ordering.mail.SetMailOptOut;
+import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,7 +54,9 @@ class SecondFactorMailTest extends MailFixture {
     done(ann.put(EMAIL, body("thief@example.org")));
     Mail warning = next();
     assertThat(warning.to()).isEqualTo(ANN);
-    assertThat(warning.text()).contains("no longer uses this email address").doesNotContain("thief");
+    assertThat(warning.text())
+        .contains("no longer uses this email address")
+        .doesNotContain("thief");
 
     done(confirm(link(ann, "thief@example.org"), PASSWORD));
     done(ann.delete(EMAIL));
@@ -68,7 +70,8 @@ class SecondFactorMailTest extends MailFixture {
     assertThat(sent())
         .allMatch(mail -> mail.to().equals(ANN))
         .map(Mail::subject)
-        .containsExactlyInAnyOrder("Your account has a second factor", "Your email address was changed");
+        .containsExactlyInAnyOrder(
+            "Your account has a second factor", "Your email address was changed");
   }
 
   @Test
@@ -96,7 +99,8 @@ class SecondFactorMailTest extends MailFixture {
   void a_login_by_the_email_address_needs_the_code() {
     Phone.enrol(frontEnd, ann);
 
-    assertThat(Person.guest(frontEnd).tryLogIn(ANN, PASSWORD).refusal()).isEqualTo("403 CODE_REQUIRED");
+    assertThat(Person.guest(frontEnd).tryLogIn(ANN, PASSWORD).refusal())
+        .isEqualTo("403 CODE_REQUIRED");
   }
 
   @Test
@@ -109,8 +113,8 @@ class SecondFactorMailTest extends MailFixture {
     assertThat(Person.guest(frontEnd).post("/v1/links/use", use).refusal())
         .isEqualTo("403 CODE_REQUIRED");
     done(phone.owner().delete(EMAIL));
-next();
-assertThat(confirm(link(phone.owner(), "new@example.org"), PASSWORD).refusal())
+    next();
+    assertThat(confirm(link(phone.owner(), "new@example.org"), PASSWORD).refusal())
         .isEqualTo("403 CODE_REQUIRED");
   }
 }

@@ -6278,7 +6278,7 @@ paths:
         invitations are listed, and old operator accounts are missing; `GET /v1/accounts` has all. To remove an
         entry, use the route of its kind.
       security: [{session: []}, {clusterCredential: []}]
-      parameters: [{name: restaurantId, in: query, description: 'Leave this out to list the operators, and the invitations and webhooks of the whole site',
+      parameters: [{name: restaurantId, in: query, description: 'Leave this out to list the operators, the owners who are in question, and the invitations and webhooks of the whole site',
         schema: {$ref: '#/components/schemas/Id'}, examples: {restaurant: {value: vine}}}]
       responses:
         '200':

@@ -15,13 +15,14 @@ import {t} from '../shared/i18n.js';
  */
 export async function entriesOf(places, signal) {
   const lists = await Promise.all(places.map(restaurantId => get(withQuery('/v1/access', {restaurantId}), {signal})));
-  return lists.flatMap(({items}) => items);
+  // The site's list repeats an owner who is in question.
+  return lists.flatMap(({items}, i) => items.filter((/** @type {Entry} */ each) => places[i] || !each.restaurantId || !places.includes(each.restaurantId)));
 }
 
 /** @type {(restaurantId: string, name: string) => string} */
 export const staffPath = (restaurantId, name) => `/v1/restaurants/${encodeURIComponent(restaurantId)}/staff/${encodeURIComponent(name)}`;
 
-/** @type {(entry: Entry) => boolean} Operators are not asked about their own account. */
+/** @type {(entry: Entry) => boolean} Nobody is asked about their own account. */
 export const needsCheck = ({id, reasonsToCheck}) => reasonsToCheck.length > 0 && id !== account()?.id;
 
 /** @param {Entry} entry */

@@ -1,7 +1,7 @@
 // @ts-check
 // Lists the access that has outlived its reason, with a button to keep and one to remove each entry.
 
-import {account, post, remove} from '../shared/api.js';
+import {account, post, put, remove} from '../shared/api.js';
 import {button, fill, h, notice, setText, trying} from '../shared/dom.js';
 import {typed} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
@@ -15,6 +15,7 @@ const TITLES = {
   TABLET: name => t('Tablet: {{name}}', {name}),
   STAFF: name => t('{{name}}, on your staff', {name}),
   OPERATOR: name => t('The operator {{name}}', {name}),
+  OWNER: name => t('{{name}}, the owner of a restaurant', {name}),
   WEBHOOK: name => t('The webhook to {{name}}', {name}),
 };
 
@@ -45,6 +46,9 @@ function pathOf({kind, id, restaurantId = '', name = ''}) {
   return kind === 'TABLET' ? `/v1/restaurants/${encodeURIComponent(restaurantId)}/tablets/${encodeURIComponent(id)}` : kind === 'STAFF' ? staffPath(restaurantId, name)
     : kind === 'WEBHOOK' ? `/v1/webhooks/${id}` : `/v1/accounts/${encodeURIComponent(name)}`;
 }
+
+/** @type {(entry: Entry) => Promise<unknown>} */
+const removeEntry = entry => entry.kind === 'OWNER' ? put(`/v1/restaurants/${encodeURIComponent(entry.restaurantId ?? '')}/owner`, {account: null}) : remove(pathOf(entry));
 
 /** @param {Entry[]} entries */
 async function keep(entries) {
@@ -93,7 +97,7 @@ export function toCheckList(first, {mayKeep = ['RESTAURANT', 'OPERATOR'].include
   const keeping = entries => decide(entries, () => keep(entries), t('Kept.'));
   /** @param {Entry} entry A deleted account cannot be brought back. */
   const removing = async entry => (entry.kind !== 'OPERATOR' || await confirmedDeletion(entry.name))
-    && decide([entry], () => remove(pathOf(entry)).then(() => entry.kind === 'OPERATOR' && fill(kit, revocationOffer())),
+    && decide([entry], () => removeEntry(entry).then(() => entry.kind === 'OPERATOR' && fill(kit, revocationOffer())),
       entry.kind === 'TABLET' ? t('Removed. Any unsent sales wait until a manager logs in on it.') : t('Removed.'));
   const all = button(t('Keep all of these'), () => keeping([...open.values()].map(({entry}) => entry)), {class: 'quiet', 'data-do': 'keep-all'});
 

@@ -118,7 +118,9 @@ final class AccessScene {
       case STAFF -> staff();
       case OPERATOR -> operator();
       case WEBHOOK -> webhook();
-      case OWNER -> new Entry(() -> logIn(OWNER).may("GET " + path + "/takings", ""));
+      case OWNER ->
+          new Entry(
+              logIn(OWNER).accountId(), () -> logIn(OWNER).may("GET " + path + "/takings", ""));
       case COURIER_APPROVAL -> courierApproval();
       case GUEST -> guest();
       case ORDER_LINK -> orderLink();

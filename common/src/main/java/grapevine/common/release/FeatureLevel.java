@@ -59,6 +59,9 @@ public final class FeatureLevel {
   /** The decision itself refuses to give a role to somebody who does not work at the restaurant. */
   public static final int STAFF_ACCEPT = 13;
 
+  /** It is recorded who has made an account the owner of a restaurant. */
+  public static final int OWNER_GRANTS = 13;
+
   /** Sent by both ends of a link before it opens. */
   public static final String HEADER = "Grapevine-Level";
 

@@ -1,9 +1,11 @@
 package grapevine.frontend.api;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Operation;
 import grapevine.ordering.access.GrantAccess;
 import grapevine.ordering.access.Grantor;
 import grapevine.ordering.grants.AccessEntry;
+import grapevine.ordering.grants.AccessKind;
 import grapevine.ordering.grants.GrantsAccess;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -26,10 +28,17 @@ public final class GrantWrapper {
   static Operation wrapped(ApiCallContext call, Operation operation, Operation audited) {
     Optional<AccessEntry> entry =
         operation instanceof GrantsAccess grant ? grant.granted() : Optional.empty();
-    if (entry.isEmpty()) {
+    if (entry.isEmpty() || !isRecorded(call, entry.get())) {
       return audited;
     }
     return new GrantAccess(entry.get(), grantor(call), call.nowMillis(), audited);
+  }
+
+  /** Whoever creates a restaurant becomes its owner, and nobody has granted that. */
+  private static boolean isRecorded(ApiCallContext call, AccessEntry entry) {
+    return entry.kind() != AccessKind.OWNER
+        || (call.level() >= FeatureLevel.OWNER_GRANTS
+            && !entry.id().equals(call.viewer().accountId()));
   }
 
   /** Null if the right comes from the cluster's credential. */

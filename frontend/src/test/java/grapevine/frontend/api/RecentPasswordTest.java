@@ -73,6 +73,15 @@ class RecentPasswordTest {
   }
 
   @Test
+  void a_missing_value_does_not_turn_off_the_rule_for_managers() {
+    Person boss = oldOperator();
+
+    for (String body : List.of("{}", "{'requiredOfManagers':null}", "{'requiredOfManagers':''}")) {
+      assertThat(boss.put(AT + "/second-factor", body).status()).as(body).isIn(400, 403);
+    }
+  }
+
+  @Test
   void the_credential_and_guests_are_never_asked() {
     Person boss = oldOperator();
 

@@ -9,6 +9,7 @@ import grapevine.ordering.accounts.AccountReader;
 import grapevine.ordering.accounts.Employee;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.contacts.ContactReader;
@@ -35,6 +36,9 @@ import org.jspecify.annotations.Nullable;
 public final class AccessReader {
   /** The most grants of operators that are looked at, newest first. */
   private static final int OPERATORS_MAX = 1_000;
+
+  /** The same for owners. */
+  private static final int OWNERS_MAX = 1_000;
 
   private final FactReader facts;
   private final CommittedState committed;
@@ -63,6 +67,10 @@ public final class AccessReader {
       addOperators();
       addInvitations(null, query.atMillis());
       addWebhooks(null);
+      // Every kitchen asks about its own restaurant, and must not read the owners of all others.
+      if (query.restaurantIds().isEmpty()) {
+        addGrantedOwners();
+      }
     }
     return new ListAccess.FoundAccess(List.copyOf(items));
   }
@@ -70,7 +78,7 @@ public final class AccessReader {
   private void addPeople(String restaurantId) throws Outdated {
     Optional<String> owner = facts.ownerOf(restaurantId);
     if (owner.isPresent()) {
-      addAccount(new AccessEntry(AccessKind.OWNER, owner.get(), restaurantId));
+      addOwner(owner.get(), restaurantId);
     }
     for (Employee one : accounts.staff(restaurantId).staff()) {
       AccessEntry entry = new AccessEntry(AccessKind.STAFF, one.id(), restaurantId);
@@ -80,13 +88,44 @@ public final class AccessReader {
 
   /** The ids of the accounts that were made operators, newest first. Some may be deleted. */
   public static List<String> grantedOperators(CommittedState committed, int limit) throws Outdated {
-    long key = IndexKeys.of(Grant.OPERATORS);
-    return committed
-        .newest(RowIndex.AUDIENCE, key, OperationKind.FACT, ListCursor.START, limit)
-        .stream()
-        .map(Fact::keyIn)
+    return grantKeys(committed, Grant.OPERATORS, limit).stream()
         .map(grantKey -> grantKey.substring(grantKey.lastIndexOf('/') + 1))
         .toList();
+  }
+
+  private static List<String> grantKeys(CommittedState committed, String audience, int limit)
+      throws Outdated {
+    return committed
+        .newest(
+            RowIndex.AUDIENCE, IndexKeys.of(audience), OperationKind.FACT, ListCursor.START, limit)
+        .stream()
+        .map(Fact::keyIn)
+        .toList();
+  }
+
+  /** Adds the owners that an operator has set, unless they have been replaced since. */
+  private void addGrantedOwners() throws Outdated {
+    for (String grantKey : grantKeys(committed, Grant.OWNERS, OWNERS_MAX)) {
+      // The key is grant/OWNER/restaurant/account.
+      String[] parts = grantKey.split("/", -1);
+      if (facts.ownerOf(parts[2]).equals(Optional.of(parts[3]))) {
+        addOwner(parts[3], parts[2]);
+      }
+    }
+  }
+
+  /** Owning gives an operator no more rights, so nobody is asked about it. */
+  private void addOwner(String accountId, String restaurantId) throws Outdated {
+    AccessEntry entry = new AccessEntry(AccessKind.OWNER, accountId, restaurantId);
+    Optional<Account> operator =
+        facts.account(accountId).filter(it -> it.role() == Role.OPERATOR && !it.deleted());
+    if (operator.isPresent()) {
+      items.add(
+          new ListAccess.Item(
+              entry, operator.get().name(), null, null, null, null, null, List.of()));
+    } else {
+      addAccount(entry);
+    }
   }
 
   private void addOperators() throws Outdated {

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lists who and what has access to some restaurants. Front ends check who may see each entry.
  *
- * @param withSite also lists the operators, and the invitations and webhooks of the whole site
+ * @param withSite also lists the operators, and the invitations and webhooks of the whole site.
+ *     Without any restaurant, it also lists the owners that operators have set
  */
 public record ListAccess(List<String> restaurantIds, boolean withSite, long atMillis)
     implements Query<ListAccess.FoundAccess> {

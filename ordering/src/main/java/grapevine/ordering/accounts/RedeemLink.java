@@ -65,7 +65,10 @@ public record RedeemLink(
     return switch (link.purpose()) {
       case STAFF -> Optional.of(new AccessEntry(AccessKind.STAFF, account, link.restaurantId()));
       case SET_UP, OPERATOR -> Optional.of(new AccessEntry(AccessKind.OPERATOR, account, null));
-      case OWNER, RESET -> Optional.empty();
+      case OWNER ->
+          Optional.ofNullable(link.restaurantId())
+              .map(id -> new AccessEntry(AccessKind.OWNER, account, id));
+      case RESET -> Optional.empty();
     };
   }
 

@@ -6,17 +6,22 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.accounts.AccountStorageSchema.OwnedRestaurantsFact;
 import grapevine.ordering.accounts.AccountStorageSchema.OwnerFact;
+import grapevine.ordering.grants.AccessEntry;
+import grapevine.ordering.grants.AccessKind;
 import grapevine.ordering.grants.AccessRecorder;
 import grapevine.ordering.grants.Ending;
+import grapevine.ordering.grants.GrantsAccess;
 import grapevine.ordering.grants.Removal;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Forced update: makes an account the owner of a restaurant.
  *
  * @param accountId the new owner; null if the restaurant has no owner from now on
  */
-public record SetRestaurantOwner(String restaurantId, String accountId) implements ForcedOperation {
+public record SetRestaurantOwner(String restaurantId, String accountId)
+    implements ForcedOperation, GrantsAccess {
 
   public SetRestaurantOwner {
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
@@ -47,12 +52,20 @@ public record SetRestaurantOwner(String restaurantId, String accountId) implemen
     state.keep(key, new OwnerFact(to));
     AccessRecorder access = new AccessRecorder(state);
     access.recordEnding(Ending.NEW_OWNER, null, restaurantId);
+    // This replaces the grant of an earlier ownership. If a person grants it, GrantAccess adds who.
+    granted().ifPresent(entry -> access.recordGrant(entry, null, null));
     Removal removal = Removal.of(Removal.Kind.OWNER, restaurantId, null, to);
     // An earlier removal names no successor if the restaurant had no owner in between.
     if (from != null || state.get(removal.key()).isPresent()) {
       access.recordRemoval(removal);
     }
     return ForcedResult.DONE;
+  }
+
+  @Override
+  public Optional<AccessEntry> granted() {
+    return Optional.ofNullable(accountId)
+        .map(id -> new AccessEntry(AccessKind.OWNER, id, restaurantId));
   }
 
   static OwnedRestaurantsFact owned(ForcedState state, String accountId) {

@@ -21,7 +21,7 @@ public record AccessEntry(AccessKind kind, String id, @Nullable String restauran
 
   /** A person has a role at each of their restaurants, but one PIN for all. */
   String grantKey() {
-    return kind == AccessKind.STAFF
+    return kind == AccessKind.STAFF || kind == AccessKind.OWNER
         ? ForcedStorageSchema.key("grant", kind.name(), String.valueOf(restaurantId), id)
         : ForcedStorageSchema.key("grant", kind.name(), id);
   }

@@ -12,8 +12,8 @@ import java.util.List;
  * cells are in the order of {@link Ending}. What serves only a person ends at once. What the shop
  * needs keeps working, and the owner is asked about it.
  *
- * <p>{@link AccessHistory} applies the rows from PIN to WEBHOOK, and RECOVERY_CODE. The others
- * follow from signatures and roles. {@code AccessTableTest} holds a real server to all of them.
+ * <p>{@link AccessHistory} applies the rows from PIN to OWNER, and RECOVERY_CODE. The others follow
+ * from signatures and roles. {@code AccessTableTest} holds a real server to all of them.
  */
 public enum AccessKind {
   /**
@@ -35,8 +35,8 @@ public enum AccessKind {
   OPERATOR(ASKS, ASKS, STAYS, ASKS, STAYS, ASKS, ASKS),
   /** Deleting the owner's account also counts as a new owner. */
   WEBHOOK(ASKS, ASKS, ASKS, ASKS, ENDS, ASKS, ASKS),
-  /** The ownership of a restaurant. */
-  OWNER(STAYS, STAYS, STAYS, STAYS, ENDS, STAYS, STAYS),
+  /** It asks after a deletion, so that removing an operator answers no question about it. */
+  OWNER(STAYS, STAYS, STAYS, ASKS, ENDS, STAYS, STAYS),
   COURIER_APPROVAL(STAYS, STAYS, STAYS, STAYS, STAYS, STAYS, STAYS),
   /** A customer's identity without an account. */
   GUEST(STAYS, STAYS, STAYS, STAYS, STAYS, STAYS, FADES),

@@ -1,5 +1,6 @@
 package grapevine.ordering.grants;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.migration.OldDecisions;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,15 @@ public record AccessRecorder(ForcedState state) {
    * @param atMillis null if it is not known
    */
   public void recordGrant(AccessEntry entry, @Nullable String by, @Nullable Long atMillis) {
-    String audience = entry.kind() == AccessKind.OPERATOR ? Grant.OPERATORS : null;
+    if (entry.kind() == AccessKind.OWNER && state.level() < FeatureLevel.OWNER_GRANTS) {
+      return;
+    }
+    String audience =
+        switch (entry.kind()) {
+          case OPERATOR -> Grant.OPERATORS;
+          case OWNER -> by == null ? null : Grant.OWNERS;
+          default -> null;
+        };
     store(entry.grantKey(), new Grant(by, atMillis, null, history().newestTurn(), false, audience));
   }
 

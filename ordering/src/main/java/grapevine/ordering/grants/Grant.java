@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *     count in place of those of {@code by}
  * @param turn the newest turn of the {@link AccessHistory} when the entry was granted or kept
  * @param ended true if a restore has found that the entry was replaced after the backup
- * @param audience lets the index list the grants of operators; else null
+ * @param audience lets the index list the grants of operators and owners; else null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Grant(
@@ -24,6 +24,7 @@ public record Grant(
     boolean ended,
     @Nullable String audience) {
   public static final String OPERATORS = "operator-grants";
+  public static final String OWNERS = "owner-grants";
 
   static final Grant UNKNOWN = new Grant(null, null, null, 0, false, null);
 

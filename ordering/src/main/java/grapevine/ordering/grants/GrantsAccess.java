@@ -2,10 +2,7 @@ package grapevine.ordering.grants;
 
 import java.util.Optional;
 
-/**
- * A forced update that can give access. Front ends ask a page's user for the password before they
- * send one, and record who granted the entry.
- */
+/** A forced update that can give access. Front ends record who granted the entry. */
 public interface GrantsAccess {
   /** Empty if this update gives none, as when it removes a person from the staff. */
   Optional<AccessEntry> granted();

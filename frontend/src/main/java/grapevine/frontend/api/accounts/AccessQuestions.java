@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Works out which entries are in question. An ending questions an entry directly, and the question
- * about an operator or a manager passes on to all that they have granted or kept. Nothing is stored
- * about that, so keeping the person answers the questions that came only from them.
+ * about an operator, an owner or a manager passes on to all that they have granted or kept. Nothing
+ * is stored about that, so keeping the person answers the questions that came only from them.
  */
 @NullMarked
 final class AccessQuestions {
@@ -56,11 +56,17 @@ final class AccessQuestions {
   }
 
   /**
-   * @param restaurantId null for the entries of the whole site
+   * @param restaurantId null for the entries of the whole site, and the owners who are in question,
+   *     because only an operator can answer for those
    */
   List<Item> at(@Nullable String restaurantId) {
     return items.stream()
-        .filter(item -> Objects.equals(item.entry().restaurantId(), restaurantId))
+        .filter(
+            item ->
+                Objects.equals(item.entry().restaurantId(), restaurantId)
+                    || (restaurantId == null
+                        && item.entry().kind() == AccessKind.OWNER
+                        && isQuestioned(item.entry())))
         .toList();
   }
 
@@ -125,6 +131,7 @@ final class AccessQuestions {
     AccessEntry entry = item.entry();
     boolean grants =
         entry.kind() == AccessKind.OPERATOR
+            || entry.kind() == AccessKind.OWNER
             || (item.job() == StaffRole.MANAGER
                 && !entries.contains(
                     new AccessEntry(AccessKind.OWNER, entry.id(), entry.restaurantId())));

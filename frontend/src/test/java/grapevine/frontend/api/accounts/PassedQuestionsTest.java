@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * A question passes on to all that a questioned account has granted or kept. It needs no new stored
- * format, so these tests run on the day after an upgrade.
+ * A question passes on to all that a questioned account has granted or kept. Only owners need a new
+ * stored format, so these tests begin on the day after an upgrade.
  */
 @NullMarked
 class PassedQuestionsTest {
@@ -116,6 +116,61 @@ class PassedQuestionsTest {
 
     assertThat(lines(done(olga.logOutEverywhere()).path("toCheck")))
         .containsExactly("mia LOGOUT_EVERYWHERE", "Laptop PASSED_ON");
+  }
+
+  @Test
+  void an_owner_whom_a_questioned_operator_has_set_is_in_question_until_an_operator_keeps_them() {
+    frontEnd.cluster().raiseLevel();
+    Person vera = operator(site, "vera");
+    Person xena = operator(vera, "xena");
+    done(xena.post("/v1/accounts", account("olga", Role.RESTAURANT)));
+    done(xena.put("/v1/restaurants/" + ID + "/owner", "{'account':'olga'}"));
+    Person olga = site.logIn("olga", PASSWORD);
+    done(olga.post("/v1/restaurants/" + ID + "/tablets", "{'name':'Laptop'}"));
+
+    vera = vera.withSessionOf(vera.logOutEverywhere());
+    assertThat(questions("")).containsExactly("xena LOGOUT_EVERYWHERE", "olga PASSED_ON");
+    String kept =
+        "{'restaurantId':'%s','entries':[{'kind':'OWNER','id':'%s'}]}".formatted(ID, idOf("olga"));
+    done(vera.delete("/v1/accounts/xena"));
+    done(olga.post("/v1/access/kept", kept));
+
+    assertThat(questions("?restaurantId=" + ID))
+        .containsExactly("olga DELETED_ACCOUNT", "Laptop PASSED_ON");
+    done(vera.post("/v1/access/kept", kept));
+    assertThat(questions("?restaurantId=" + ID)).isEmpty();
+    assertThat(questions("")).isEmpty();
+  }
+
+  @Test
+  void whoever_accepts_the_invitation_of_a_questioned_operator_is_in_question_at_once() {
+    frontEnd.cluster().raiseLevel();
+    Person vera = operator(site, "vera");
+    String secret =
+        done(operator(vera, "xena")
+                .post("/v1/links", "{'purpose':'OWNER','restaurantId':'" + ID + "'}"))
+            .path("secret")
+            .asText();
+    done(vera.logOutEverywhere());
+
+    done(
+        Person.guest(frontEnd)
+            .post(
+                "/v1/links/use",
+                "{'secret':'%s','name':'olga','password':'%s'}".formatted(secret, PASSWORD)));
+
+    assertThat(questions("")).containsExactly("xena LOGOUT_EVERYWHERE", "olga PASSED_ON");
+  }
+
+  @Test
+  void on_that_day_it_is_not_recorded_who_has_set_an_owner() {
+    Person vera = operator(site, "vera");
+    done(vera.post("/v1/accounts", account("olga", Role.RESTAURANT)));
+    done(vera.put("/v1/restaurants/" + ID + "/owner", "{'account':'olga'}"));
+
+    done(site.delete("/v1/accounts/vera"));
+
+    assertThat(questions("?restaurantId=" + ID)).isEmpty();
   }
 
   @Test

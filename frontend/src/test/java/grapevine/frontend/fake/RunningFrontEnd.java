@@ -125,9 +125,19 @@ public final class RunningFrontEnd implements BeforeEachCallback, AfterEachCallb
     if (!hasOldData) {
       cluster.force(new RaiseFeatureLevel(FeatureLevel.FLOOR));
     }
+    start("fe1");
+  }
+
+  /** Later requests go to another front end of the same cluster, which has seen nothing yet. */
+  public void replaceProcess() throws Exception {
+    process.stop();
+    start("fe2");
+  }
+
+  private void start(String name) throws Exception {
     Scheduler scheduler = time.scheduler();
     FrontEndProcess.Identity identity =
-        new FrontEndProcess.Identity("fe1", new HostPort("127.0.0.1", 0), Optional.empty());
+        new FrontEndProcess.Identity(name, new HostPort("127.0.0.1", 0), Optional.empty());
     process =
         FrontEndProcess.start(
             identity,

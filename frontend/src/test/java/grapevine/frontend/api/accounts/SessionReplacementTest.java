@@ -111,6 +111,20 @@ class SessionReplacementTest {
   }
 
   @Test
+  void a_retry_works_at_another_front_end_and_repeats_its_code_there() throws Exception {
+    Phone phone = Phone.enrol(frontEnd, owner);
+    String body =
+        "{'oldPassword':'%s','password':'olives and oil','code':'%s'}".formatted(OLD, phone.code());
+    done(phone.owner().put("/v1/password", body, "Idempotency-Key", KEY));
+
+    frontEnd.replaceProcess();
+
+    HttpAnswer retried = phone.owner().put("/v1/password", body, "Idempotency-Key", KEY);
+    done(owner.withSessionOf(retried).get("/v1/orders"));
+    assertThat(phone.owner().get("/v1/orders").refusal()).isEqualTo(ENDED);
+  }
+
+  @Test
   void only_a_retry_can_repeat_the_code() {
     Phone phone = Phone.enrol(frontEnd, owner);
     String path = "/v1/sessions/others";

@@ -89,6 +89,10 @@ class AccessKindsTest {
             Map.entry("changePassword", SESSION),
             Map.entry("logOutEverywhere", SESSION),
             Map.entry("enrolSecondFactor", SESSION),
+            Map.entry("redeemOneTimeLink", SESSION),
+            // These two give no session, but share their schema with the one above.
+            Map.entry("lookUpOneTimeLink", INVITATION),
+            Map.entry("listInvitations", INVITATION),
             Map.entry("createSecondFactorSecret", AccessKind.SECOND_FACTOR),
             Map.entry("pairTablet", TABLET),
             Map.entry("createOneTimeLink", INVITATION),
@@ -156,6 +160,7 @@ class AccessKindsTest {
             "create-account", OPERATOR,
             "issue-link", INVITATION,
             "set-job", STAFF,
+            "give-restaurant", AccessKind.OWNER,
             "pair-tablet", TABLET,
             "set-pin", PIN,
             "add-webhook", WEBHOOK));

@@ -37,10 +37,12 @@ class RealClockRuleTest {
           "BackupProcessTest",
           "BackupsPageTest",
           "FridayNightTest",
+          "GuardedAccount",
           "KeepReleasedData",
           "RestoredAccessTest",
           "RevokeKitPageTest",
           "RevokeKitTest",
+          "SecondFactorProcessTest",
           "TerminalTest",
           "WrongClockPageTest",
           // Browsers.

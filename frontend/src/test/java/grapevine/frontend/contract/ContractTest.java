@@ -131,7 +131,8 @@ class ContractTest {
             .map(Operation::path)
             .toList();
     // An import needs its key unless it is a dry run: see MenuFileApi. Asking Stripe twice is
-    // harmless, and so is storing a photo, fetching the kit or asking for a drill twice.
+    // harmless, and so is storing a photo, fetching the kit or asking for a drill twice, or keeping
+    // one's address. Logging out everywhere ends the session, so it cannot write twice.
     assertThat(without)
         .containsExactlyInAnyOrder(
             "/v1/quotes",
@@ -149,6 +150,8 @@ class ContractTest {
             "/v1/office/backups/revocation",
             "/v1/office/backups/drill",
             "/v1/sessions",
+            "/v1/sessions/others",
+            "/v1/email/kept",
             "/v1/second-factor/secrets",
             "/v1/links/look",
             "/v1/mail-links/order",

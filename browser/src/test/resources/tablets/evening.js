@@ -9,7 +9,8 @@ import {Device} from './device.js';
 
 /**
  * @typedef {{id: string, name: string}} Cook
- * @typedef {{now: () => number, call: import('./device.js').World['call'], manage: (method: string, path: string, body?: object) => Promise<any>, cooks: Cook[], days: string[]}} Server
+ * @typedef {{now: () => number, call: import('./device.js').World['call'], manage: (method: string, path: string, body?: object) => Promise<any>, cooks: Cook[],
+ *   hire: (restaurantId: string) => Promise<void>, days: string[]}} Server
  *
  * @typedef {object} Sale
  * @property {Device} device
@@ -53,6 +54,8 @@ export class Evening extends SeededTime {
     super(seed);
     this.seed = seed;
     this.server = server;
+    /** Where the cooks are on the staff, the seller's name on a tablet is not enough for a void (T9). */
+    this.hasStaff = seed % 4 === 0;
   }
 
   /** @type {<T>(all: T[]) => T} */
@@ -69,6 +72,7 @@ export class Evening extends SeededTime {
     const {manage, now, call} = this.server;
     this.restaurantId = (await manage('POST', '/v1/restaurants', {name: `Shop ${this.seed}`, postcode: 'DH1 3LE', cuisines: ['pies']})).restaurantId;
     this.itemId = (await this.at('POST', '/menu/items', {category: 'Pies', name: 'Pie', pricePence: PENCE})).id;
+    this.hasStaff && await this.server.hire(this.restaurantId);
     for (const name of ['Kitchen', 'Counter', 'Terrace'].slice(0, 2 + this.random(2))) {
       const device = new Device(await this.at('POST', '/tablets', {name}), {now, call, changed: order => this.streamed(order), printed: ticket => this.read(ticket)});
       this.devices.push(device);
@@ -271,7 +275,9 @@ export class Evening extends SeededTime {
       this.check('a sale or its void is lost', order && (isFalseVoid ? isStopped : (order.status === 'CANCELLED') === Boolean(voider)));
       this.check('a void after the cash-up does not wait', hasWaited || !isFalseVoid);
       this.check('a void of another person’s sale does not wait', hasWaited || !voider || voider === cook);
-      this.check('a seller’s void of an open day waits', !hasWaited || voider !== cook || this.isCashedUp);
+      this.check('a seller’s void of an open day waits', !hasWaited || voider !== cook || this.isCashedUp || this.hasStaff);
+      // Minutes pass between a sale and its void, so none is an undo.
+      this.check('a void without a PIN does not wait among colleagues', hasWaited || !voider || !this.hasStaff);
       this.check('a dish is cooked twice', cooked === 1);
       this.check('a departure is not listed with its author', (!cheat || listed(id, cheat, cook))
         && order?.authors?.soldBy?.name === cook.name && order.authors.voidedBy?.name === voider?.name);

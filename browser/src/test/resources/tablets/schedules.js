@@ -41,7 +41,18 @@ const manage = (method, path, body) => call(method, path, body, {Authorization: 
 const signUp = (name, role) => call('POST', '/v1/accounts', {name, password: PASSWORD, role}, {'Grapevine-Credential': credential, 'Idempotency-Key': name});
 
 async function logIn() {
-  session = (await call('POST', '/v1/sessions', {name: 'Olive', password: PASSWORD}, {})).session;
+  session = await sessionOf('Olive');
+}
+
+/** @type {(name: string) => Promise<string>} */
+const sessionOf = async name => (await call('POST', '/v1/sessions', {name, password: PASSWORD}, {})).session;
+
+/** @param {string} restaurantId */
+async function hire(restaurantId) {
+  for (const cook of cookSessions) {
+    const {secret} = await manage('POST', '/v1/links', {purpose: 'STAFF', restaurantId, job: 'COOK'});
+    await call('POST', '/v1/links/use', {secret}, {Authorization: `Bearer ${cook}`, 'Idempotency-Key': `key-${++keys}`});
+  }
 }
 
 const now = () => Date.now() + aheadMillis;
@@ -49,8 +60,9 @@ const now = () => Date.now() + aheadMillis;
 await ask('skip 0');
 await signUp('Olive', 'OPERATOR');
 await logIn();
-const server = {now, call, manage, cooks: [await signUp('Kim', 'CUSTOMER'), await signUp('Lee', 'CUSTOMER')],
+const server = {now, call, manage, hire, cooks: [await signUp('Kim', 'CUSTOMER'), await signUp('Lee', 'CUSTOMER')],
   days: [0, NIGHT_MILLIS].map(millis => new Date(now() + millis).toISOString().slice(0, 10))};
+const cookSessions = [await sessionOf('Kim'), await sessionOf('Lee')];
 const evenings = Array.from({length: count}, (_, index) => new Evening(first + index, server));
 
 /** @param {(evening: Evening) => Promise<void>} work */

@@ -29,6 +29,21 @@ class GrapevineTest {
   @RegisterExtension private final TwoFrontEnds cluster = new TwoFrontEnds();
 
   @Test
+  void an_order_says_whether_its_sale_still_counts() {
+    cluster.first.enqueue(
+        json(
+                200,
+                """
+                {"items": [{"authors": {"saleStands": true}}, {"authors": {"removedDishesCount": true}},
+                  {"authors": {"voidedBy": {"id": "kim"}}}, {}]}""")
+            .build());
+
+    assertThat(cluster.user.orders())
+        .extracting(Order::stillCounts)
+        .containsExactly(true, true, false, false);
+  }
+
+  @Test
   void a_list_reads_its_next_page_only_when_that_is_needed() throws Exception {
     cluster.first.enqueue(
         json(200, "{\"items\":[{\"id\":\"a\"},{\"id\":\"b\"}],\"nextCursor\":\"c+1\"}").build());

@@ -118,6 +118,7 @@ class TabletPageTest {
 
     browser.awaitText(".money-trouble", "The removed dishes still count");
     browser.click("[data-do=close]");
+    browser.awaitText(".ticket .removal-waits", "their money stays in the till");
     Workers.logInByForm(browser, shop.home + "/kitchen#/account", "Karim");
     browser.visit(shop.home + "/kitchen#/money/" + shop.id);
     browser.find("[data-kind=REMOVAL_FROM_OTHERS_SALE]");

@@ -1,7 +1,7 @@
 // An order's card on the kitchen board: what to cook, in large type, and the next action. Tapping the order number opens the details.
 
 import {isStalled, pressed} from '../offline/queue.js';
-import {dueMark} from '../payments/due.js';
+import {dueMark, removedDishesText} from '../payments/due.js';
 import {unlistedPostcode} from '../places/address.js';
 import {addressWarning, mapLink} from '../places/map.js';
 import {call} from '../shared/dish-facts.js';
@@ -71,6 +71,7 @@ export function ticket(first, board) {
     fill(marks, UNCOOKED.includes(now.status) && now.takenOffline && h('strong', {class: 'mark warn taken-offline'}, lateText(now)),
       mayBeAllergic(now) && !mentionsAllergy() && h('strong', {class: 'mark bad unchecked-notes'}, t('Read the notes: not checked for allergies')),
       changesOf(mine, mine.amendments, kitchenText).map(text => h('strong', {class: 'mark warn amended'}, text)), outdatedMark(now),
+      removedDishesText(now) && h('strong', {class: 'mark bad removal-waits'}, removedDishesText(now)),
       unlisted && h('strong', {class: 'mark warn unlisted'}, t('Check the address: {{postcode}} is outside the postcodes that you list', {postcode: unlisted})),
       addressWarning(now) && h('strong', {class: 'mark warn check-address'}, addressWarning(now)),
       addressWarning(now) && h('p', {class: 'note'}, mapLink(addressLines(now.deliverTo, now.postcode).join(', '))),

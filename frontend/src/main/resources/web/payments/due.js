@@ -28,6 +28,9 @@ export const overpaid = order => order.balance?.overpaidPence ?? 0;
 
 export const saleStandsText = order => order?.authors?.saleStands && t('This sale still counts, and its money stays in the till, because no manager has allowed its void.');
 
+export const removedDishesText = order => !order.authors?.saleStands && order.authors?.removedDishesCount
+  && t('The removed dishes still count, and their money stays in the till, because no manager has allowed their removal.');
+
 /** PAID, or the sum with its way if one is stated. Empty if nothing will be handed over. */
 export function dueText(order) {
   if (order.test) {
@@ -89,8 +92,7 @@ export const isShort = order => Boolean(order.amendments || order.payment?.door?
 export function moneyTrouble(order) {
   const all = [
     saleStandsText(order),
-    !order.authors?.saleStands && order.authors?.removedDishesCount
-      && t('The removed dishes still count, and their money stays in the till, because no manager has allowed their removal.'),
+    removedDishesText(order),
     isNoLongerPaid(order) && t('The online payment for this order no longer covers it. Take {{amount}} when you hand it over.', {amount: money(toCollect(order))}),
     isCrossed(order) && t('This order was changed just as it was handed over or cancelled. Check what the customer got and paid.'),
     order.unpaidPence > 0 && (isShort(order) ? t('The customer has paid {{amount}} less than the total.', {amount: money(order.unpaidPence)})

@@ -2,6 +2,7 @@ package grapevine.ordering.takings;
 
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.VoidTap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
@@ -40,12 +41,16 @@ public final class VoidRule {
 
   /**
    * Whether the tap follows its sale so closely that it needs no PIN. The tap's own time counts
-   * only if the sale arrived with this tap already waiting behind it.
+   * only if the sale arrived with this tap already waiting behind it, on the same tablet.
+   *
+   * @param tablet the name of the one that sends the tap; null if a manager sends its log
    */
-  public static boolean isUndo(Order sale, long tappedAtMillis, long arrivedAtMillis) {
+  public static boolean isUndo(
+      Order sale, @Nullable String tablet, long tappedAtMillis, long arrivedAtMillis) {
     boolean wasWaitingBehindSale =
         sale.takenOffline() != null
             && sale.takenOffline().finished()
+            && Objects.equals(sale.takenOffline().tablet(), tablet)
             && sale.events().stream().allMatch(event -> event.at().equals(sale.placedAt()));
     long atMillis = wasWaitingBehindSale ? tappedAtMillis : arrivedAtMillis;
     return atMillis - sale.placedAtMillis() <= UNDO_MILLIS;

@@ -126,7 +126,7 @@ public record SaleVoid(ApiCallContext call, Tap tap, Order sale, @Nullable Strin
     return !tap.isOfTablet()
         || tap.approval() != null
         || staff.hasNoColleague(sale.soldBy())
-        || VoidRule.isUndo(sale, tap.atMillis(), call.nowMillis());
+        || VoidRule.isUndo(sale, tap.tablet(), tap.atMillis(), call.nowMillis());
   }
 
   /** Nobody looks at a closed day again, so today's list has to show that it has changed. */

@@ -69,6 +69,25 @@ class RemovalRuleTest {
   }
 
   @Test
+  void t9_a_removal_that_is_allowed_after_the_cash_up_leaves_the_closed_day_as_it_was() {
+    String day = two.shop.get("/takings").path("from").asText();
+    waiting(shortenOnTablet(by("lee", 0)));
+    two.person("lee").work(id, "prepare", "ready", "collect");
+    String discrepancy = ledger().findValue("discrepancy").path("id").asText();
+    done(two.person("mia").post(two.at + "/cash-ups", "{'day':'" + day + "'}"));
+    frontEnd.advance(Duration.ofHours(16));
+
+    done(
+        two.person("mia")
+            .put(
+                two.at + "/discrepancies/" + discrepancy + "/settlement", "{'decision':'VOIDED'}"));
+
+    JsonNode closed = two.shop.get("/takings?from=" + day + "&to=" + day).path("ledger");
+    assertThat(closed.at("/totals/grossPence").asInt()).isEqualTo(1800);
+    assertThat(books()).isEqualTo("-1200 sold, 0 in the till");
+  }
+
+  @Test
   void t9_a_removal_that_is_allowed_after_a_void_takes_nothing_off_twice() {
     waiting(shortenOnTablet(by("lee", 0)));
     done(two.person("mia").post(sale + "/void", "{'reason':'Left'}"));

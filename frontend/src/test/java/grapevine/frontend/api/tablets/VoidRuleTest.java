@@ -81,9 +81,26 @@ class VoidRuleTest {
     sale =
         "/v1/orders/"
             + two.sell(by("kim", 20), two.sale().put("finished", true)).path("id").asText();
-    done(tap(by("kim", 20), "void"));
+    done(two.tap(two.counter, by("kim", 20), sale + "/void", REASON));
 
     assertThat(two.listed()).containsExactly("VOID 600 kim", "VOID 600 kim");
+  }
+
+  @Test
+  void t9_only_the_tablet_that_sold_offline_can_say_that_its_void_was_an_undo() {
+    sale =
+        "/v1/orders/"
+            + two.sell(by("kim", 20), two.sale().put("finished", true)).path("id").asText();
+
+    waiting(two.tap(two.kitchen, by("kim", 20), sale + "/void", REASON));
+  }
+
+  @Test
+  void t9_an_offline_sale_that_was_handed_over_cannot_be_undone_by_claiming_its_time() {
+    String id = two.sell(by("kim", 20), two.sale().put("finished", true)).path("id").asText();
+    two.person("kim").work(id, "prepare", "ready", "collect");
+
+    waiting(two.tap(two.counter, by("kim", 20), "/v1/orders/" + id + "/void", REASON));
   }
 
   @Test
@@ -92,7 +109,7 @@ class VoidRuleTest {
         "/v1/orders/"
             + two.sell(by("kim", 20), two.sale().put("finished", true)).path("id").asText();
 
-    waiting(tap(by("kim", 19), "void"));
+    waiting(two.tap(two.counter, by("kim", 19), sale + "/void", REASON));
   }
 
   @Test

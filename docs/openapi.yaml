@@ -1602,8 +1602,8 @@ paths:
       summary: Choose who is offered a restaurant's deliveries (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
       x-recent-password: [drivers!=OWN]
-      x-audit: false
-      description: The change applies to orders that are placed from now on. This request does not need a majority of the replica managers.
+      x-audit: [DELIVERIES_OPENED]
+      description: The change applies to orders that are placed from now on. `OWN` needs no majority of the replica managers. The other choices need one for their audit entry.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -2403,8 +2403,8 @@ paths:
       summary: Change a restaurant's profile (owner, managers, operators)
       x-roles: [its-owner, its-manager, OPERATOR]
       x-recent-password: [email]
-      x-audit: false
-      description: Fields that are absent or null keep their value. An empty string removes a field's value.
+      x-audit: [REPLY_ADDRESS_SET]
+      description: Fields that are absent or null keep their value. An empty string removes a field's value. Sending `email` needs a majority of the replica managers.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -6026,7 +6026,7 @@ paths:
       summary: Enable or disable a webhook
       x-roles: [its-owner, OPERATOR]
       x-recent-password: [on!=false]
-      x-audit: false
+      x-audit: [WEBHOOK_TURNED_ON]
       description: Events that occur while the webhook is disabled are never sent.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -12448,7 +12448,7 @@ components:
         CUSTOMER_BLOCKED, BLOCK_LIFTED, SECOND_FACTOR_ENROLLED, SECOND_FACTOR_REPLACED, SECOND_FACTOR_REMOVED, SECOND_FACTOR_RESET,
         RECOVERY_CODES_REPLACED, SECOND_FACTOR_RULE_SET,
         STAFF_JOB_SET, STAFF_REMOVED, PASSWORD_CHANGED, PASSWORD_RESET, LOGGED_OUT_EVERYWHERE, PIN_SET,
-        WEBHOOK_ADDED, WEBHOOK_REMOVED, ACCESS_KEPT, STRIPE_ACCOUNT_SET]
+        WEBHOOK_ADDED, WEBHOOK_REMOVED, ACCESS_KEPT, STRIPE_ACCOUNT_SET, WEBHOOK_TURNED_ON, DELIVERIES_OPENED, REPLY_ADDRESS_SET]
       description: ORDER_CANCELLED and ORDER_SHORTENED are an operator's corrections of a completed order
     NamedInRecord:
       type: object

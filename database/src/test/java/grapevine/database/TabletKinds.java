@@ -4,6 +4,7 @@ import grapevine.ordering.Operation;
 import grapevine.ordering.access.GrantAccess;
 import grapevine.ordering.access.Grantor;
 import grapevine.ordering.access.KeepAccess;
+import grapevine.ordering.access.RecordOldOperators;
 import grapevine.ordering.access.RepeatRemovals;
 import grapevine.ordering.accounts.LogOutEverywhere;
 import grapevine.ordering.grants.AccessEntry;
@@ -55,6 +56,10 @@ final class TabletKinds {
             new KeepAccess(
                 List.of(new AccessEntry(AccessKind.TABLET, some.pick(TABLETS), restaurant(some))),
                 grantor(some)));
+    all.put(
+        RecordOldOperators.class,
+        (some, call) ->
+            new RecordOldOperators(List.of(some.pick(Universe.ACCOUNTS)), some.below(2) == 0));
     all.put(
         LogOutEverywhere.class,
         (some, call) -> new LogOutEverywhere(some.pick(Universe.ACCOUNTS), "s-1", null));

@@ -1,7 +1,7 @@
 // @ts-check
 // Lists the access that has outlived its reason, with a button to keep and one to remove each entry.
 
-import {account, post, put, remove} from '../shared/api.js';
+import {account, get, post, put, remove} from '../shared/api.js';
 import {button, fill, h, notice, setText, trying} from '../shared/dom.js';
 import {typed} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
@@ -33,6 +33,11 @@ const REASONS = {
 
 /** @param {Entry} entry */
 const titleOf = ({kind, name = ''}) => TITLES[kind](typed(name));
+
+/** @type {(title: HTMLElement, owner: Entry) => Promise<unknown>} One person can own several. If the name cannot be read, the id tells them apart. */
+const nameRestaurant = (title, {name = '', restaurantId = ''}) => get(`/v1/restaurants/${encodeURIComponent(restaurantId)}/profile`, {patience: 0})
+  .then(profile => profile.name, () => restaurantId)
+  .then(restaurant => setText(title, t('{{name}}, the owner of {{restaurant}}', {name: typed(name), restaurant: typed(restaurant)})));
 
 /** @param {Entry} entry */
 function whyOf({grantedBy, keptBy, reasonsToCheck}) {
@@ -107,7 +112,9 @@ export function toCheckList(first, {mayKeep = ['RESTAURANT', 'OPERATOR'].include
     const choices = h('div', {class: 'actions', tabindex: -1},
       mayKeep && button(t('Keep'), () => keeping([entry]), {'data-do': 'keep', 'aria-label': t('Keep: {{name}}', {name})}),
       button(t('Remove'), () => removing(entry), {class: 'quiet', 'data-do': 'remove', 'aria-label': t('Remove: {{name}}', {name})}));
-    const row = h('li', {'data-entry': entry.name}, h('div', {}, h('strong', {}, name), h('p', {class: 'soft small'}, originOf(entry), ' ', whyOf(entry))), choices);
+    const title = h('strong', {}, name);
+    entry.kind === 'OWNER' && nameRestaurant(title, entry);
+    const row = h('li', {'data-entry': entry.name}, h('div', {}, title, h('p', {class: 'soft small'}, originOf(entry), ' ', whyOf(entry))), choices);
     open.set(keyOf(entry), {entry, row, choices});
     list.append(row);
   };

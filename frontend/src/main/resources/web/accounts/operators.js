@@ -3,6 +3,7 @@
 
 import {account, remove} from '../shared/api.js';
 import {button, confirmed, fill, h, notice, trying} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
 import {typed} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
 
@@ -33,7 +34,7 @@ export const revocationOffer = () =>
   );
 
 /**
- * Accounts from before access was recorded have no entry, so the hint leads to the office's search.
+ * Until an upgrade has finished, the oldest accounts have no entry, so the hint leads to the office's search.
  *
  * @param {import('./access-entries.js').Access} access with the entries of the whole site
  */
@@ -79,12 +80,13 @@ export function operatorList(access) {
     h('p', {class: 'soft'}, t('Operators can do everything that you can, including Money and the emergency kit.')),
     list,
     said,
-    h(
-      'p',
-      {class: 'hint'},
-      tParts('Operators from before this was recorded are not listed. To remove an operator, {{find}} and delete it.', {
-        find: h('a', {href: '/office#/find'}, t('find the account')),
-      }),
-    ),
+    !isAvailable('oldOperatorGrants') &&
+      h(
+        'p',
+        {class: 'hint'},
+        tParts('Operators from before this was recorded are not listed. To remove an operator, {{find}} and delete it.', {
+          find: h('a', {href: '/office#/find'}, t('find the account')),
+        }),
+      ),
   );
 }

@@ -81,6 +81,12 @@ const KINDS = {
     ? tParts('{{who}} added a webhook to {{restaurant}}.', {who, restaurant: place(restaurant)}) : tParts('{{who}} added a webhook for all restaurants.', {who})],
   WEBHOOK_REMOVED: [t('Webhooks removed'), (who, {restaurant}) => restaurant
     ? tParts('{{who}} removed a webhook of {{restaurant}}.', {who, restaurant: place(restaurant)}) : tParts('{{who}} removed a webhook for all restaurants.', {who})],
+  WEBHOOK_TURNED_ON: [t('Webhooks turned on'), (who, {restaurant}) => restaurant
+    ? tParts('{{who}} turned on a webhook of {{restaurant}}.', {who, restaurant: place(restaurant)}) : tParts('{{who}} turned on a webhook for all restaurants.', {who})],
+  DELIVERIES_OPENED: [t('Deliveries offered to all couriers'), (who, {restaurant}) =>
+    tParts('{{who}} offered the deliveries of {{restaurant}} to all couriers.', {who, restaurant: place(restaurant)})],
+  REPLY_ADDRESS_SET: [t('Email addresses of restaurants'), (who, {restaurant}) =>
+    tParts('{{who}} set or removed the email address of {{restaurant}}.', {who, restaurant: place(restaurant)})],
   ACCESS_KEPT: [t('Access kept'), (who, {restaurant}) => restaurant
     ? tParts('{{who}} checked and kept access to {{restaurant}}.', {who, restaurant: place(restaurant)}) : tParts('{{who}} checked and kept access to the site.', {who})],
   STRIPE_ACCOUNT_SET: [t('Stripe accounts of restaurants'), (who, {details, restaurant}) => details.stripeAccount

@@ -63,6 +63,9 @@ class DeclaredRulesTest {
       Set.of(
           // AuditLogApiTest
           "GET /v1/personal-data",
+          "PUT /v1/restaurants/{restaurantId}/profile",
+          "PUT /v1/restaurants/{restaurantId}/drivers",
+          "PUT /v1/webhooks/{webhookId}",
           "POST /v1/orders/{orderId}/cancel",
           "POST /v1/orders/{orderId}/shorten",
           "POST /v1/links/use",

@@ -11,6 +11,7 @@ import grapevine.common.tls.ProcessIdentity;
 import grapevine.ordering.access.GrantAccess;
 import grapevine.ordering.access.Grantor;
 import grapevine.ordering.access.KeepAccess;
+import grapevine.ordering.access.RecordOldOperators;
 import grapevine.ordering.access.RepeatRemovals;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.CourierApproval;
@@ -255,6 +256,12 @@ class VocabularyJsonTest {
         {"op":"grant-access","entry":{"kind":"TABLET","id":"t","restaurantId":"r"},\
         "by":{"accountId":"a","sessionId":"s","passwordTurn":2},"atMillis":5,\
         "operation":{"op":"pair-tablet","tabletId":"t","restaurantId":"r","name":"Till","atMillis":5}}\
+        """);
+    assertReadsBack(
+        new RecordOldOperators(List.of("a"), true),
+        Operation.class,
+        """
+        {"op":"record-old-operators","accountIds":["a"],"isLast":true}\
         """);
     assertReadsBack(
         new KeepAccess(List.of(tablet), null),

@@ -68,6 +68,7 @@ import grapevine.replica.member.MemberAdmin;
 import grapevine.replica.member.MemberListResponse;
 import grapevine.replica.member.MembershipCheck;
 import grapevine.replica.member.MembershipListener;
+import grapevine.replica.member.OldOperatorJob;
 import grapevine.replica.member.RegionCheck;
 import grapevine.replica.member.ReleaseMonitor;
 import grapevine.replica.member.UpdateResubmission;
@@ -153,6 +154,7 @@ final class ReplicaWiring {
   private final PurgeJob purge;
   private final ErasureListFile erasureList;
   private final ErasureJob erasure;
+  private final OldOperatorJob oldOperators;
   private final List<ProviderWorker> workers;
   private final LinkFaultInjector chaos;
   private final UpdateProgressTracker tracer;
@@ -343,6 +345,7 @@ final class ReplicaWiring {
     purge = new PurgeJob(configuration.data(), forced, database, space, snapshots, clock);
     erasureList = new ErasureListFile(configuration.data(), configuration.clusterKey().clusterId());
     erasure = erasure();
+    oldOperators = new OldOperatorJob(owned(database.newReader()), queue);
     workers =
         providers.sources().stream().map(source -> worker(source, providers, services)).toList();
     gauges();
@@ -554,6 +557,7 @@ final class ReplicaWiring {
     outbox.start(scheduler, wakeups);
     kitchens.start(scheduler);
     erasure.start(scheduler, wakeups);
+    oldOperators.start(scheduler);
     photos.start(scheduler);
     scheduler.pace("expiry", Duration.ZERO, expiry::look);
     scheduler.pace("resubmission", Duration.ZERO, resubmission::look);

@@ -1,15 +1,19 @@
 package grapevine.client.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
+import grapevine.common.security.ClusterKey;
 import grapevine.common.time.TestClock;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.database.ReplicaDatabase;
 import grapevine.ordering.cluster.RetiredProcesses;
 import java.io.IOException;
 import java.net.URISyntaxException;
+import java.net.http.HttpRequest;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -61,6 +65,25 @@ class ReleasedDataTest {
     if (Files.exists(retired)) {
       assertThat(retiredIn(data.resolve("rm1")))
           .containsKey(ProcessIdentity.frontEnd(Files.readString(retired).strip()));
+    }
+  }
+
+  @Test
+  void an_operator_from_before_grants_were_recorded_is_listed_after_the_upgrade() throws Exception {
+    String archive = "5558f39/stopped.zip";
+    Path data = folder.resolve("data");
+    unzip(released().resolve(archive), data);
+    try (RunningCluster cluster = RunningCluster.ofData(data, 3, 1, noonAfter(archive))) {
+      cluster.atLevel(FeatureLevel.KNOWN).started();
+      HttpRequest.Builder list =
+          PlainHttp.request(cluster.frontEnd(1) + "/v1/access")
+              .header(
+                  "Grapevine-Credential",
+                  ClusterKey.read(data.resolve("cluster.key")).linkCredential());
+
+      await()
+          .untilAsserted(
+              () -> assertThat(PlainHttp.send(list).body()).contains("OPERATOR", "boss"));
     }
   }
 

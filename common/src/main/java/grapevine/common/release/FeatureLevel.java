@@ -62,6 +62,9 @@ public final class FeatureLevel {
   /** It is recorded who has made an account the owner of a restaurant. */
   public static final int OWNER_GRANTS = 13;
 
+  /** Operators whose accounts are older than the records of grants get a grant too. */
+  public static final int OLD_OPERATOR_GRANTS = 13;
+
   /** Sent by both ends of a link before it opens. */
   public static final String HEADER = "Grapevine-Level";
 

@@ -62,7 +62,10 @@ public final class PrivilegedActionAuditor {
   private static Optional<AuditedAction> declared(
       ApiCallContext call, Hash128 callId, Operation operation) {
     for (AuditedAction.Kind kind : call.request().route().rules().auditKinds()) {
-      if (kind.isWrittenByContract() && kind.level() <= call.level() && call.isMainUpdate(callId)) {
+      if (kind.isWrittenByContract()
+          && kind.level() <= call.level()
+          && call.isMainUpdate(callId)
+          && (!kind.isOnlyForSensitiveRequests() || RecentPassword.isNeededBy(call.request()))) {
         AuditedAction action = AuditedAction.of(kind, null, restaurantInPath(call), null);
         return Optional.of(DeclaredActions.withDetails(action, operation));
       }

@@ -38,7 +38,7 @@ final class RecentPassword {
     return authenticatedAt != null && Math.abs(nowMillis - authenticatedAt) < RECENT_MILLIS;
   }
 
-  private static boolean isNeededBy(ApiRequest request) {
+  static boolean isNeededBy(ApiRequest request) {
     RouteRules rules = request.route().rules();
     return rules.alwaysNeedsPassword()
         || rules.sensitiveFields().stream()

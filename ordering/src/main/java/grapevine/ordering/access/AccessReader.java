@@ -72,7 +72,7 @@ public final class AccessReader {
         addGrantedOwners();
       }
     }
-    return new ListAccess.FoundAccess(List.copyOf(items));
+    return new ListAccess.FoundAccess(List.copyOf(items), history.hasAllOperators() ? true : null);
   }
 
   private void addPeople(String restaurantId) throws Outdated {
@@ -137,7 +137,9 @@ public final class AccessReader {
   private void addAccount(AccessEntry entry) throws Outdated {
     Optional<Account> account = facts.account(entry.id()).filter(it -> !it.deleted());
     if (account.isPresent()) {
-      add(entry, account.get().name(), null, null, null);
+      // An account never changes its role, so an operator has served since it was created.
+      Long since = entry.kind() == AccessKind.OPERATOR ? account.get().createdAtMillis() : null;
+      add(entry, account.get().name(), null, null, since);
     }
   }
 

@@ -1,6 +1,8 @@
 package grapevine.ordering.access;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Query;
@@ -23,7 +25,14 @@ public record ListAccess(List<String> restaurantIds, boolean withSite, long atMi
         Bounds.list("restaurantIds", restaurantIds, Bounds.OWNED_RESTAURANTS + Bounds.JOBS);
   }
 
-  public record FoundAccess(List<Item> items) implements Answer {}
+  /**
+   * @param hasAllOperators true once no operator of old data can be missing; else null
+   */
+  public record FoundAccess(
+      List<Item> items,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Level13.class)
+          @Nullable Boolean hasAllOperators)
+      implements Answer {}
 
   /**
    * An entry that works now.

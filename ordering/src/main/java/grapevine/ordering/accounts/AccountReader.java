@@ -216,7 +216,7 @@ public record AccountReader(CommittedState committed, FactReader facts) {
     return new SearchResult(new AccountPage(found, null), looked);
   }
 
-  private static Account accountIn(OperationRow row) {
+  public static Account accountIn(OperationRow row) {
     Fact fact = Json.readOwn(row.body().bytes(), Fact.class);
     String id = AccountStorageSchema.accountOf(fact.key()).orElseThrow();
     byte[] value = Json.bytes(fact.value());

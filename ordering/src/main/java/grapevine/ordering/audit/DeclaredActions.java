@@ -75,7 +75,8 @@ public final class DeclaredActions {
     if (operation instanceof SetWebhookState set) {
       return WebhookStorageSchema.in(before)
           .find(set.id())
-          .filter(webhook -> webhook.state() != Webhook.State.REMOVED)
+          .filter(
+              webhook -> webhook.state() != Webhook.State.REMOVED && webhook.state() != set.to())
           .map(hook -> about(entry.deed(), null, hook.restaurantId()).with("webhookId", set.id()))
           .map(action -> new AuditEntry(entry.by(), entry.atMillis(), action));
     }

@@ -6,6 +6,7 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.ForcedStorageSchema;
 import grapevine.ordering.ForcedStorageSchema.LevelFact;
+import grapevine.ordering.grants.AccessRecorder;
 import grapevine.protocol.Update;
 
 /**
@@ -58,6 +59,9 @@ public record RaiseFeatureLevel(
             SettingsFact.KEY,
             new SettingsFact(
                 ChangeSettings.ofRetention(retentionMonths), true, false, needsRegion));
+        if (to >= FeatureLevel.OLD_OPERATOR_GRANTS) {
+          new AccessRecorder(state).recordThatAllOperatorsHaveGrants();
+        }
       }
     }
     return ForcedResult.DONE;

@@ -20,11 +20,21 @@ import org.jspecify.annotations.Nullable;
 public record AccessHistory<E extends Exception>(FactSource<E> facts) {
   static final String NEWEST_KEY = "access-turn";
 
+  static final String ALL_OPERATORS_KEY = "all-operators-granted";
+
   /** Stands for any manager in the key of a dismissal. */
   static final String ANY_MANAGER = "*";
 
   /** A stored fact: the turn at which an ending last happened, or the newest of all turns. */
   record Turn(long turn) {}
+
+  /** A stored fact: every operator has a grant. */
+  record AllOperators(boolean granted) {}
+
+  /** False while old data may have an operator without a grant, whom no list shows. */
+  public boolean hasAllOperators() throws E {
+    return facts.find(ALL_OPERATORS_KEY, AllOperators.class).isPresent();
+  }
 
   /** It has no account and no time if the entry is older than the history. */
   public Grant grantOf(AccessEntry entry) throws E {

@@ -24,6 +24,18 @@ public record AccessRecorder(ForcedState state) {
     store(entry.grantKey(), new Grant(by, atMillis, null, history().newestTurn(), false, audience));
   }
 
+  /** The grant has turn 0, so every restore and revoked kit that is recorded asks about it. */
+  public void recordOldOperator(String accountId) {
+    String key = new AccessEntry(AccessKind.OPERATOR, accountId, null).grantKey();
+    if (state.find(key, Grant.class).isEmpty()) {
+      store(key, new Grant(null, null, null, 0, false, Grant.OPERATORS));
+    }
+  }
+
+  public void recordThatAllOperatorsHaveGrants() {
+    store(AccessHistory.ALL_OPERATORS_KEY, new AccessHistory.AllOperators(true));
+  }
+
   /**
    * An owner keeps the entry, so earlier endings no longer ask about it. An ended one stays ended.
    */

@@ -70,11 +70,15 @@ public record AuditedAction(
     WEBHOOK_ADDED(Writer.CONTRACT),
     WEBHOOK_REMOVED(Writer.CONTRACT),
     ACCESS_KEPT(Writer.CONTRACT),
-    STRIPE_ACCOUNT_SET(Writer.CONTRACT);
+    STRIPE_ACCOUNT_SET(Writer.CONTRACT),
+    WEBHOOK_TURNED_ON(Writer.CONTRACT_IF_SENSITIVE),
+    DELIVERIES_OPENED(Writer.CONTRACT_IF_SENSITIVE),
+    REPLY_ADDRESS_SET(Writer.CONTRACT_IF_SENSITIVE);
 
     private enum Writer {
       OPERATION,
-      CONTRACT
+      CONTRACT,
+      CONTRACT_IF_SENSITIVE
     }
 
     private final Writer writer;
@@ -92,7 +96,15 @@ public record AuditedAction(
      * kinds belong to certain operations, which write them whoever sends them.
      */
     public boolean isWrittenByContract() {
-      return writer == Writer.CONTRACT;
+      return writer != Writer.OPERATION;
+    }
+
+    /**
+     * Whether only the requests that need a recent password get the entry. So the route's other
+     * requests need no majority for it.
+     */
+    public boolean isOnlyForSensitiveRequests() {
+      return writer == Writer.CONTRACT_IF_SENSITIVE;
     }
 
     /** The first feature level at which all processes know the kind. */

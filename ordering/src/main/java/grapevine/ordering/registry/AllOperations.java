@@ -4,6 +4,7 @@ import grapevine.ordering.OperationType;
 import grapevine.ordering.OperationTypes;
 import grapevine.ordering.access.GrantAccess;
 import grapevine.ordering.access.KeepAccess;
+import grapevine.ordering.access.RecordOldOperators;
 import grapevine.ordering.access.RepeatRemovals;
 import grapevine.ordering.accounts.AccountOperationTypes;
 import grapevine.ordering.audit.AuditedOperation;
@@ -100,7 +101,8 @@ public final class AllOperations implements OperationTypes.Provider {
                 RecordLogPosition.TYPE,
                 SetPin.TYPE,
                 CheckPin.TYPE),
-            List.of(GrantAccess.TYPE, KeepAccess.TYPE, RepeatRemovals.TYPE),
+            List.of(
+                GrantAccess.TYPE, KeepAccess.TYPE, RecordOldOperators.TYPE, RepeatRemovals.TYPE),
             ClusterOperationTypes.TYPES,
             List.of(
                 SetCatalogue.TYPE,

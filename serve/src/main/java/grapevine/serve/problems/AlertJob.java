@@ -76,10 +76,6 @@ public final class AlertJob {
     }
   }
 
-  List<String> knownOperators() {
-    return operators.known();
-  }
-
   Reach reach() {
     return new Reach(recipients.emails().size(), recipients.devices().size());
   }

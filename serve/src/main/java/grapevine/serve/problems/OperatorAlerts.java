@@ -50,7 +50,7 @@ public final class OperatorAlerts {
   private final PushPerformer push;
   private final HostClock clock;
   private final String shopUrl;
-  private volatile List<String> operators = List.of();
+  private List<String> operators = List.of();
   private long searchedNanos;
 
   /**
@@ -78,11 +78,6 @@ public final class OperatorAlerts {
       searchOperators();
     }
     return states.newest(state -> recipientsIn(state, operators));
-  }
-
-  /** The ids of the operators that the last search has found. */
-  List<String> known() {
-    return operators;
   }
 
   /** Returns whether it has reached anybody. */

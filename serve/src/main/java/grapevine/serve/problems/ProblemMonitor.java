@@ -282,7 +282,7 @@ public final class ProblemMonitor {
             host.data,
             nowMillis));
     found.addAll(states.newest(state -> ShopProblems.in(state, nowMillis, starts.keySet())));
-    found.addAll(states.newest(state -> SecondFactorProblems.in(state, alerts.knownOperators())));
+    found.addAll(states.newest(SecondFactorProblems::in));
     if (replica.level().agreed() >= replica.level().wanted()
         && peers.stream().allMatch(peer -> peer.report.release().equals(ProcessRelease.HERE))) {
       sameReleaseNanos = clock.nanos();

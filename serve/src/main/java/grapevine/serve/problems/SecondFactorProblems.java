@@ -24,19 +24,13 @@ final class SecondFactorProblems {
 
   private SecondFactorProblems() {}
 
-  /**
-   * @param searched the operators that a search of all accounts has found. Only it finds those
-   *     whose accounts are older than the records of who granted them
-   */
-  static List<Problem> in(CommittedState state, List<String> searched)
-      throws CommittedState.Outdated {
+  static List<Problem> in(CommittedState state) throws CommittedState.Outdated {
     // Nobody can set one up on the waiting day, and the demo has nothing to protect.
     if (state.level() < FeatureLevel.SECOND_FACTOR
         || CatalogueFact.in(state).filter(CatalogueFact::demo).isPresent()) {
       return List.of();
     }
-    SortedSet<String> ids = new TreeSet<>(searched);
-    ids.addAll(AccessReader.grantedOperators(state, GRANTS_MAX));
+    SortedSet<String> ids = new TreeSet<>(AccessReader.grantedOperators(state, GRANTS_MAX));
     FactReader facts = new FactReader(state, false);
     List<Problem> found = new ArrayList<>();
     for (String id : ids) {

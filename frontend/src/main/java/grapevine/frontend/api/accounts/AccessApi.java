@@ -107,7 +107,7 @@ record AccessApi(ClusterEndpointWrapper calls, OperatorPermissions operators) {
       ApiCallContext call, @Nullable String restaurantId) {
     List<String> restaurants = restaurantId == null ? List.of() : List.of(restaurantId);
     return call.ask(AccessQuestions.query(restaurants, call.nowMillis()))
-        .thenApply(seen -> new AccessQuestions(seen.answer().items()));
+        .thenApply(seen -> new AccessQuestions(seen.answer()));
   }
 
   private Reply listing(

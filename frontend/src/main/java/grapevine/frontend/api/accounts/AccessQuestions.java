@@ -36,15 +36,17 @@ final class AccessQuestions {
   private record Authority(String accountId, @Nullable String restaurantId) {}
 
   private final List<Item> items;
+  private final boolean hasAllOperators;
   private final Set<AccessEntry> entries;
   private final Map<Authority, List<Item>> granted = new HashMap<>();
   private final Set<AccessEntry> questioned;
 
   /**
-   * @param items the answer to {@link #query}
+   * @param found the answer to {@link #query}
    */
-  AccessQuestions(List<Item> items) {
-    this.items = items;
+  AccessQuestions(ListAccess.FoundAccess found) {
+    items = found.items();
+    hasAllOperators = Boolean.TRUE.equals(found.hasAllOperators());
     entries = items.stream().map(Item::entry).collect(Collectors.toSet());
     items.stream().filter(item -> item.entry().kind().canBeQuestioned()).forEach(this::index);
     questioned = passedOnFrom(item -> true);
@@ -89,6 +91,10 @@ final class AccessQuestions {
                     (Item item) -> Objects.requireNonNullElse(item.grantedAtMillis(), 0L))
                 .thenComparing(item -> item.entry().id()))
         .toList();
+  }
+
+  boolean hasAllOperators() {
+    return hasAllOperators;
   }
 
   ShownAccess shown(Item item) {

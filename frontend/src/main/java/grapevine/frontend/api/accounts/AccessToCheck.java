@@ -74,7 +74,7 @@ final class AccessToCheck {
       List<String> restaurantIds,
       Function<AccessQuestions, List<ListAccess.Item>> wanted) {
     return call.readBack(AccessQuestions.query(restaurantIds, call.nowMillis()))
-        .thenApply(seen -> new AccessQuestions(seen.answer().items()))
+        .thenApply(seen -> new AccessQuestions(seen.answer()))
         .thenApply(
             questions ->
                 wanted.apply(questions).stream()

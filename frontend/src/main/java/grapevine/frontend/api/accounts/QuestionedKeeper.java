@@ -1,6 +1,7 @@
 package grapevine.frontend.api.accounts;
 
 import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.http.Problem;
@@ -16,7 +17,6 @@ import grapevine.ordering.grants.AccessEntry;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class QuestionedKeeper {
-  /** Accounts are listed by their last change, so one with a new password comes early. */
   private static final int PAGES_MAX = 100;
 
   private QuestionedKeeper() {}
@@ -51,14 +50,9 @@ final class QuestionedKeeper {
     if (!trusted.entry().equals(own)) {
       throw refusal(Objects.requireNonNull(trusted.name()));
     }
-    Set<String> listed =
-        operators.stream().map(item -> item.entry().id()).collect(Collectors.toSet());
-    return unlistedOperator(call, listed, null, PAGES_MAX)
+    return requireAllListed(call, questions)
         .thenCompose(
-            older -> {
-              if (older.isPresent()) {
-                throw refusal(older.get().name());
-              }
+            checked -> {
               // No other account vouches for this one, so none is recorded as its keeper.
               Hash128 callId = call.callIdOfStep("own-account");
               return call.force(callId, callId, new KeepAccess(List.of(own), null));
@@ -66,22 +60,44 @@ final class QuestionedKeeper {
         .thenAccept(decided -> ForcedCall.requireDone(decided.result()));
   }
 
-  /** Finds an operator from before grants were recorded, who has served longer than any other. */
-  private static CompletableFuture<Optional<Account>> unlistedOperator(
+  /** An operator who is not listed yet has served longer than all who are. */
+  private static CompletableFuture<Void> requireAllListed(
+      ApiCallContext call, AccessQuestions questions) {
+    if (questions.hasAllOperators()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    if (call.level() >= FeatureLevel.OLD_OPERATOR_GRANTS) {
+      throw notAllListed();
+    }
+    // On the day after an upgrade, no grant can be recorded for them yet.
+    Set<String> listed =
+        questions.operators().stream().map(item -> item.entry().id()).collect(Collectors.toSet());
+    return refuseIfUnlisted(call, listed, null, PAGES_MAX);
+  }
+
+  private static CompletableFuture<Void> refuseIfUnlisted(
       ApiCallContext call, Set<String> listed, @Nullable String cursor, int pagesLeft) {
+    if (pagesLeft == 0) {
+      throw notAllListed();
+    }
     return call.ask(new AccountQuery.ListAccounts(null, Query.MAX_LIMIT, cursor))
         .thenCompose(
             seen -> {
               AccountPage page = seen.answer().page();
-              Optional<Account> found =
-                  page.items().stream()
-                      .filter(it -> it.role() == Role.OPERATOR && !it.deleted())
-                      .filter(it -> !listed.contains(it.id()))
-                      .findFirst();
-              return found.isPresent() || page.nextCursor() == null || pagesLeft == 1
-                  ? CompletableFuture.completedFuture(found)
-                  : unlistedOperator(call, listed, page.nextCursor(), pagesLeft - 1);
+              for (Account it : page.items()) {
+                if (it.role() == Role.OPERATOR && !it.deleted() && !listed.contains(it.id())) {
+                  throw refusal(it.name());
+                }
+              }
+              return page.nextCursor() == null
+                  ? CompletableFuture.completedFuture(null)
+                  : refuseIfUnlisted(call, listed, page.nextCursor(), pagesLeft - 1);
             });
+  }
+
+  private static RuntimeException notAllListed() {
+    return ProblemCode.UPGRADE_UNDER_WAY.refused(
+        "Your own access needs a check. Try again once the update has finished.");
   }
 
   private static RuntimeException refusal(String trustedName) {

@@ -11,6 +11,8 @@ import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.access.Grantor;
 import grapevine.ordering.access.KeepAccess;
+import grapevine.ordering.access.OldOperatorSearch;
+import grapevine.ordering.access.RecordOldOperators;
 import grapevine.ordering.access.RepeatRemovals;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
@@ -175,6 +177,7 @@ class PassedQuestionsTest {
 
   @Test
   void after_a_restore_the_operator_who_has_served_longest_can_answer() {
+    frontEnd.cluster().isOnWaitingDay(Duration.ofHours(20));
     operator(operator(site, "vera"), "xena");
     frontEnd.cluster().force(new RepeatRemovals(List.of(), null, null, null));
 
@@ -187,12 +190,60 @@ class PassedQuestionsTest {
 
   @Test
   void an_operator_from_before_grants_were_recorded_has_served_longer_than_all_that_are_listed() {
+    frontEnd.cluster().isOnWaitingDay(Duration.ofHours(20));
     Person founder = Person.account(frontEnd, "founder", Role.OPERATOR);
     Person xena = operator(founder, "xena");
     founder = founder.withSessionOf(founder.logOutEverywhere());
 
     assertThat(keep(xena, "xena").text("detail")).contains("Ask the operator founder");
     done(keep(founder, "xena"));
+
+    assertThat(questions("")).isEmpty();
+  }
+
+  @Test
+  void after_a_restore_nobody_begins_until_the_old_operators_are_listed_and_in_question() {
+    Person.account(frontEnd, "founder", Role.OPERATOR);
+    operator(site, "xena");
+    frontEnd.cluster().force(new RepeatRemovals(List.of(), null, null, null));
+    frontEnd.cluster().raiseLevel();
+    Person xena = site.logIn("xena", PASSWORD);
+    assertThat(keep(xena, "xena").refusal()).isEqualTo("503 UPGRADE_UNDER_WAY");
+
+    finish(OldOperatorSearch.START);
+
+    assertThat(questions("")).containsExactlyInAnyOrder("founder RESTORE", "xena RESTORE");
+    assertThat(keep(xena, "xena").text("detail")).contains("Ask the operator founder");
+    done(keep(site.logIn("founder", PASSWORD), "xena"));
+    finish(OldOperatorSearch.START);
+    assertThat(questions("")).isEmpty();
+  }
+
+  @Test
+  void the_search_finds_an_old_operator_whose_account_changes_meanwhile() {
+    Person.account(frontEnd, "first", Role.OPERATOR);
+    Person second = Person.account(frontEnd, "second", Role.OPERATOR);
+    for (int i = 0; i < 250; i++) {
+      Person.account(frontEnd, "customer" + i, Role.CUSTOMER);
+    }
+    frontEnd.cluster().raiseLevel();
+    OldOperatorSearch.Step step = frontEnd.cluster().states().newest(OldOperatorSearch.START::step);
+    assertThat(step.update()).isEmpty();
+
+    done(second.logOutEverywhere());
+    finish(step.next());
+
+    assertThat(done(site.get("/v1/access")).findValuesAsText("name"))
+        .containsExactlyInAnyOrder("first", "second");
+  }
+
+  @Test
+  void a_new_cluster_needs_no_search() {
+    frontEnd.cluster().force(new RaiseFeatureLevel(FeatureLevel.KNOWN, true, null, null));
+    operator(site, "vera");
+    frontEnd.cluster().force(new RepeatRemovals(List.of(), null, null, null));
+
+    done(keep(site.logIn("vera", PASSWORD), "vera"));
 
     assertThat(questions("")).isEmpty();
   }
@@ -211,6 +262,14 @@ class PassedQuestionsTest {
     done(ann.post("/v1/email/kept", address));
     frontEnd.cluster().raiseLevel();
     assertThat(done(ann.get("/v1/email")).has("reasonToCheck")).isFalse();
+  }
+
+  private void finish(OldOperatorSearch search) {
+    OldOperatorSearch.Step step = frontEnd.cluster().states().newest(search::step);
+    step.update().ifPresent(frontEnd.cluster()::force);
+    if (step.update().filter(RecordOldOperators::isLast).isEmpty()) {
+      finish(step.next());
+    }
   }
 
   private Person operator(Person by, String name) {

@@ -153,6 +153,31 @@ class AuditLogApiTest {
   }
 
   @Test
+  void opening_data_or_redirecting_replies_is_recorded_and_the_opposite_needs_no_majority() {
+    String at = "/v1/restaurants/vine";
+    frontEnd.cluster().loseMajority();
+    done(owner.put(at + "/drivers", "{'drivers':'OWN'}"));
+    done(owner.put(at + "/profile", "{'phone':'0191 334 2000'}"));
+    frontEnd.cluster().regainMajority();
+    done(owner.put(at + "/drivers", "{'drivers':'OWN_FIRST'}"));
+    done(owner.put(at + "/profile", "{'email':'vine@example.org'}"));
+
+    assertThat(lines("")).containsExactly("owner REPLY_ADDRESS_SET", "owner DELIVERIES_OPENED");
+  }
+
+  @Test
+  void a_webhook_that_is_turned_back_on_is_recorded_once() {
+    String hook = "{'restaurantId':'vine','url':'https://till.example.com/orders'}";
+    String id = done(owner.post("/v1/webhooks", hook, "hook")).findValue("id").asText();
+    for (boolean on : List.of(false, true, true)) {
+      done(owner.put("/v1/webhooks/" + id, "{'on':" + on + "}"));
+    }
+
+    assertThat(lines("?kind=WEBHOOK_TURNED_ON"))
+        .containsExactly("owner WEBHOOK_TURNED_ON {'webhookId':'" + id + "'}");
+  }
+
+  @Test
   void on_the_waiting_day_the_new_entries_wait_and_the_changes_do_not() {
     frontEnd.cluster().isOnWaitingDay(Duration.ofHours(20));
 

@@ -105,6 +105,7 @@ class ReleasesTest {
     try (TestCluster cluster =
         new TestCluster(directory).withLevel("rm1", FeatureLevel.FLOOR).start("rm1")) {
       cluster.stepping("releases", time).replace("rm1", FeatureLevel.KNOWN);
+      cluster.awaitReady();
 
       TestFrontEnd link = cluster.link("rm1");
 

@@ -89,7 +89,17 @@ class MailComposerTest {
   void a_mail_about_an_account_is_translated(AccountMailKind kind) {
     assertNoEnglish(composer(PSEUDO).of(kind, NAME));
     assertThat(composer(DUTCH).of(kind, NAME).subject())
-        .isIn("Bevestig je e-mailadres", "Kies een nieuw wachtwoord", "Een test van de mailserver");
+        .isIn(
+            "Bevestig je e-mailadres",
+            "Kies een nieuw wachtwoord",
+            "Een test van de mailserver",
+            "Je e-mailadres is gewijzigd",
+            "We kunnen je geen link voor een nieuw wachtwoord sturen",
+            "Je account heeft een tweede factor",
+            "Je tweede factor is vervangen",
+            "Je tweede factor is verwijderd",
+            "Je tweede factor is gereset",
+            "Je hebt nieuwe herstelcodes");
   }
 
   @Test

@@ -110,7 +110,7 @@ class MetricsTest {
   @Test
   void a_problem_is_counted_by_its_code_and_never_by_its_path() {
     String frontEnd = cluster.frontEnd(1);
-    PlainHttp.get(frontEnd + "/v1/secret");
+    PlainHttp.get(frontEnd + "/v1/private-word");
     PlainHttp.get(frontEnd + "/v1/restaurants?postcode=nowhere");
 
     // The answer can arrive before it is counted.
@@ -122,7 +122,7 @@ class MetricsTest {
                         "{code=\"NOT_FOUND\",method=\"none\",route=\"none\",status=\"4xx\"} 1.0\n")
                     .contains(
                         "{code=\"POSTCODE_INVALID\",method=\"GET\",route=\"/v1/restaurants\",status=\"4xx\"} 1.0\n")
-                    .doesNotContain("secret"));
+                    .doesNotContain("private-word"));
   }
 
   private String scrape(String process) {

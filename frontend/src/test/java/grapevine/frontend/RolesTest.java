@@ -8,9 +8,11 @@ import grapevine.frontend.contract.Contract;
 import grapevine.frontend.contract.ContractInterceptor;
 import grapevine.frontend.contract.Operation;
 import grapevine.frontend.contract.Sample;
+import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.FakeReplicaPort;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.accounts.SetSecondFactorRule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -128,6 +130,10 @@ class RolesTest {
         visits.forEach(Visit::prepare);
         for (Visit visit : visits) {
           visit.send(http);
+          if (visit.sample.operation().path().endsWith("{restaurantId}/second-factor")) {
+            // The example would take their rights from the managers of all later visits.
+            frontEnd.cluster().force(new SetSecondFactorRule(FakeCluster.RESTAURANT, false));
+          }
         }
         rows.addAll(next);
       }

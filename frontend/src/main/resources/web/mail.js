@@ -84,7 +84,7 @@ const branded = view => async context => {
 
 function confirmView({argument: secret}, isOfAccount) {
   const password = isOfAccount && field(t('Your password'), {id: 'password', type: 'password', required: true, autocomplete: 'current-password'},
-    t('This address will be able to reset your password, so we need to check that the account is yours.'));
+    t('We need to check that the account is yours. This address will get its security warnings and, unless you are an operator of this site, its password reset links.'));
   const said = h('div', {'aria-live': 'assertive'});
   const press = button(t('Confirm my address'), () => trying(said, async () => {
     if (form.reportValidity()) {

@@ -275,7 +275,7 @@ class CourierPageTest {
           browser.run("return JSON.parse(localStorage.getItem('grapevine.session')).session");
       Customer.send("DELETE", home + "/v1/sessions", "", "Authorization", "Bearer " + session);
       browser.find(Workers.LOGIN_FORM);
-      browser.awaitText("#banner", "Your session has expired");
+      browser.awaitText("#banner", "You are no longer logged in");
     }
   }
 
@@ -291,7 +291,7 @@ class CourierPageTest {
               + " JSON.stringify({...kept, session: 'none'}));");
       browser.driver().navigate().refresh();
       browser.find(Workers.LOGIN_FORM);
-      browser.awaitText("#banner", "Your session has expired");
+      browser.awaitText("#banner", "You are no longer logged in");
     }
   }
 

@@ -40,6 +40,7 @@ class MailPageTest {
     browser.visit(home + "/#/account");
     browser.click("[data-do=forgotten]");
     browser.awaitText("dialog", "Ask the site operator");
+    assertThat(browser.text("dialog")).contains("grapevine serve --reset-password");
     switchOn();
     orderAsGuest();
     confirmAndReset();
@@ -175,6 +176,8 @@ class MailPageTest {
     browser.type("#forgotten-name", "Ann@example.org");
     browser.click("#mail-link");
     browser.awaitText("dialog", "we have sent a link");
+    assertThat(browser.text("dialog")).contains("grapevine serve --reset-password");
+    browser.picture("forgotten-password");
     browser.visit(link("ann@example.org", "/join#"));
     browser.awaitText("main", "Ann");
   }

@@ -80,6 +80,10 @@ class SecondFactorPageTest {
 
     logInAgain("Olga");
     browser.click("#use-recovery-code");
+    assertThat(browser.text("#second-factor-code-hint"))
+        .contains("recovery codes", "grapevine serve --reset-second-factor")
+        .doesNotContain("six digits");
+    browser.picture("second-factor-recovery-code");
     browser.type("#second-factor-code", codes.get(0), Keys.ENTER);
     browser.awaitText(".who", "Olga");
     browser.visit(home + "/kitchen#/account");

@@ -2,9 +2,13 @@
 
 import {get, post} from '../shared/api.js';
 import {answerOf, button, field, fill, h, notice, submitted} from '../shared/dom.js';
-import {t} from '../shared/i18n.js';
+import {t, tParts} from '../shared/i18n.js';
 
 const OPERATOR = t('Ask the site operator for a password reset link.');
+
+/** Everybody sees this, so that the dialog does not reveal which accounts are operators. */
+const forOperators = () => h('p', {class: 'hint'},
+  tParts('Do you run this site? Operators get no reset link by email. Run {{command}} on the server, which prints one.', {command: h('code', {}, 'grapevine serve --reset-password')}));
 
 /** @param name () => the name that is known so far */
 export const forgotten = name => h('p', {class: 'forgotten'},
@@ -20,8 +24,9 @@ async function askForLink(known) {
       if (form.reportValidity()) {
         await post('/v1/password-resets', {name: name.input.value.trim()});
         const done = close(t('Close'));
-        fill(form, notice('info', h('p', {}, t('If the account has a confirmed email address, we have sent a link to it. The link is valid for an hour. The email also includes your username.'))),
-          h('p', {class: 'hint'}, t('No email? Check your spam folder. You can request three links, then one an hour. Still nothing?'), ' ', OPERATOR), done);
+        fill(form, notice('info', h('p', {}, t('If the account has a confirmed email address and is not an operator’s, we have sent a link to that address. The link is valid for an hour. The email also includes your username.'))),
+          h('p', {class: 'hint'}, t('No email? Check your spam folder. You can request three links, then one an hour. Still nothing?'), ' ', OPERATOR),
+          forOperators(), h('p', {class: 'actions'}, done));
         done.focus();
       }
     } catch (problem) {
@@ -29,7 +34,8 @@ async function askForLink(known) {
     }
   }, {class: 'main', id: 'mail-link'});
   const form = h('form', {onsubmit: submitted(() => send.click())},
-    settings.mailFrom ? [name, h('p', {class: 'actions'}, send, close(t('Cancel')))] : [h('p', {}, OPERATOR), close(t('Close'))]);
+    settings.mailFrom ? [name, forOperators(), h('p', {class: 'actions'}, send, close(t('Cancel')))]
+      : [h('p', {}, OPERATOR), forOperators(), h('p', {class: 'actions'}, close(t('Close')))]);
   const dialog = h('dialog', {'aria-labelledby': 'forgotten-title'}, h('h2', {id: 'forgotten-title'}, t('Forgot your password?')), form);
   return answerOf(dialog);
 }

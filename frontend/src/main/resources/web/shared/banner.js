@@ -58,7 +58,7 @@ export function watchConnection(element, tell) {
   });
   onSession((account, why) => {
     if (why === 'expired') {
-      say(why, t('Your session has expired. Log in again to use your account.'));
+      say(why, t('You are no longer logged in. Log in again to use your account.'));
     } else if (wasFine) {
       say();
     }

@@ -1,8 +1,8 @@
 // @ts-check
 // The dialog that asks for the second factor's code after a right password. The form with the password stays as it is, behind it.
 
-import {answerOf, button, field, h, submitted, unlessBusy} from './dom.js';
-import {t} from './i18n.js';
+import {answerOf, button, field, fill, h, submitted, unlessBusy} from './dom.js';
+import {t, tParts} from './i18n.js';
 
 /** The attributes of a field for the app's code, with which phones and password managers fill it in. */
 export const CODE_INPUT = {
@@ -66,13 +66,14 @@ export async function askForCode(send, refusal) {
     t('Use a recovery code'),
     () => {
       code.input.setAttribute('inputmode', 'text');
-      useRecoveryCode.replaceWith(
-        h(
-          'span',
-          {class: 'hint'},
-          t('Enter one of the recovery codes that you saved. If you have none, ask an operator of this site to reset your second factor.'),
-        ),
+      fill(
+        /** @type {HTMLElement} */ (code.querySelector('.hint')),
+        t('Enter one of the recovery codes that you saved. If you have none, ask an operator of this site to reset your second factor.'),
+        ' ',
+        tParts('If you run the server, run {{command}} there.', {command: h('code', {}, 'grapevine serve --reset-second-factor')}),
       );
+      code.say('');
+      useRecoveryCode.remove();
       code.input.blur();
       code.input.focus();
     },
@@ -96,7 +97,7 @@ export async function askForCode(send, refusal) {
           press,
           button(t('Cancel'), () => dialog.close(), {class: 'quiet', 'data-do': 'close'}),
         ),
-        h('p', {class: 'forgotten', 'aria-live': 'polite'}, useRecoveryCode),
+        h('p', {class: 'forgotten'}, useRecoveryCode),
       ),
     )
   );

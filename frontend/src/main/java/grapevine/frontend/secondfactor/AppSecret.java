@@ -25,6 +25,9 @@ import org.apache.commons.codec.binary.Base32;
 public record AppSecret(String base32) {
   public static final long STEP_MILLIS = 30_000;
 
+  /** A longer name in a script such as Chinese might not fit into the QR code. */
+  private static final int SITE_CHARS_MAX = 35;
+
   /** RFC 4226 recommends 160 bits, and requires 128. */
   private static final int NEW_BYTES = 20;
 
@@ -80,8 +83,9 @@ public record AppSecret(String base32) {
 
   /** What an app reads from a QR code. It shows the site and the name beside the codes. */
   public String uri(String site, String accountName) {
+    String issuer = encoded(site.substring(0, Math.min(site.length(), SITE_CHARS_MAX)).strip());
     return "otpauth://totp/%s:%s?secret=%s&issuer=%s"
-        .formatted(encoded(site), encoded(accountName), base32, encoded(site));
+        .formatted(issuer, encoded(accountName), base32, issuer);
   }
 
   @Override

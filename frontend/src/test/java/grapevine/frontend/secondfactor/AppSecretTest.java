@@ -3,7 +3,9 @@ package grapevine.frontend.secondfactor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.security.SecretBox;
+import grapevine.frontend.api.QrCode;
 import grapevine.frontend.fake.RunningFrontEnd;
+import grapevine.ordering.Bounds;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
@@ -66,6 +68,13 @@ class AppSecretTest {
 
     assertThat(AppSecret.open(OF_RFC.seal("ann", box), "ann", box)).contains(OF_RFC);
     assertThat(AppSecret.open(OF_RFC.seal("ann", box), "bob", box)).isEmpty();
+  }
+
+  @Test
+  void the_longest_names_fit_into_the_qr_code() {
+    String longest = "\u9f8d".repeat(Bounds.NAME_CHARS);
+
+    assertThat(QrCode.svg(OF_RFC.uri(longest, longest))).startsWith("<svg");
   }
 
   @Test

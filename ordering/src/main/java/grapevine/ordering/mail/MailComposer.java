@@ -235,7 +235,10 @@ record MailComposer(
     String advice =
         translator.text(
             "If you did not ask for this, somebody else may be using your account. Tell the site's operator at once, and change your password.");
-    return mail(site, subject, List.of(news, advice), null, null);
+    String forOperators =
+        translator.text(
+            "If you run the server yourself and cannot log in, run 'grapevine serve --reset-second-factor --reset-password' there.");
+    return mail(site, subject, List.of(news, advice, forOperators), null, null);
   }
 
   private String reason(String given) {

@@ -86,7 +86,7 @@ public final class CodeCheck {
     if (result == CodeUse.Result.WRONG) {
       throw Problem.of(
               ProblemCode.CODE_WRONG,
-              "The code is wrong. Codes depend on the time, and the server's clock says {{time}}. If your phone differs by 30 seconds or more, correct the wrong clock. Recovery codes need no clock.",
+              "The code is wrong or too old. Try again with the one that your app shows now. The server's clock says {{time}}.",
               Map.of(
                   "time", CLOCK.format(Instant.ofEpochMilli(call.nowMillis()).atZone(call.zone()))))
           .with("serverTime", Rfc3339.ofMillis(call.nowMillis()))
@@ -127,7 +127,7 @@ public final class CodeCheck {
             seen -> {
               if (seen.answer().recoveryCodesEnded()) {
                 throw ProblemCode.CODE_WRONG.refused(
-                    "The shop was restored from a backup, which ends all recovery codes. Enter the code from your app, or ask an operator to reset your second factor.");
+                    "The shop was restored from a backup, which ends all recovery codes. Enter the code from your app, or ask an operator to reset your second factor. If you run the server, use 'grapevine serve --reset-second-factor' there.");
               }
               return CodeUse.ofRecoveryCode(call, account, code).record();
             })

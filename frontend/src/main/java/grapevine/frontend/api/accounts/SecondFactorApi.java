@@ -22,11 +22,13 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.SecondFactor;
 import grapevine.ordering.accounts.Session;
+import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.secondfactor.AccountNotice;
 import grapevine.ordering.secondfactor.EnrolSecondFactor;
 import grapevine.ordering.secondfactor.RemoveSecondFactor;
 import grapevine.ordering.secondfactor.ReplaceRecoveryCodes;
 import grapevine.ordering.secondfactor.SecondFactorQuery;
+import grapevine.ordering.shops.ShopQuery;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -113,15 +115,28 @@ record SecondFactorApi(
 
   /** Nothing is stored yet, so a set-up that is given up locks nobody out. */
   private static CompletableFuture<Reply> newSecret(ApiCallContext call) {
-    return own(call)
-        .thenApply(
-            account -> {
-              AppSecret secret = AppSecret.random();
-              String site =
-                  Objects.requireNonNullElse(URI.create(call.ownOrigin()).getHost(), "Grapevine");
-              String uri = secret.uri(site, account.name());
-              return Reply.json(200, new NewSecret(secret.base32(), uri, QrCode.dataUrl(uri)));
-            });
+    return own(call).thenCompose(account -> siteName(call).thenApply(site -> offer(site, account)));
+  }
+
+  private static Reply offer(String site, Account account) {
+    AppSecret secret = AppSecret.random();
+    String uri = secret.uri(site, account.name());
+    return Reply.json(200, new NewSecret(secret.base32(), uri, QrCode.dataUrl(uri)));
+  }
+
+  /** The restaurant's name in a single shop, and otherwise the host. */
+  private static CompletableFuture<String> siteName(ApiCallContext call) {
+    String host = Objects.requireNonNullElse(URI.create(call.ownOrigin()).getHost(), "Grapevine");
+    return call.askIfKnown(new ShopQuery.GetOnlyShop())
+        .thenCompose(
+            only ->
+                only.map(seen -> restaurantName(call, seen.answer().shop().restaurantId()))
+                    .orElseGet(() -> CompletableFuture.completedFuture(host)));
+  }
+
+  private static CompletableFuture<String> restaurantName(ApiCallContext call, String id) {
+    return call.ask(new RestaurantQuery.GetRestaurant(id, call.nowMillis()))
+        .thenApply(seen -> seen.answer().restaurant().name());
   }
 
   private CompletableFuture<Reply> enrol(ApiCallContext call) {

@@ -19,6 +19,7 @@ import grapevine.ordering.access.RepeatRemovals;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.secondfactor.CountWrongCode;
 import grapevine.ordering.secondfactor.UseCode;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -71,6 +72,20 @@ class SecondFactorTest {
     assertThat(owner.put("/v1/password", change).refusal()).isEqualTo(NEEDED);
     assertThat(owner.post("/v1/erasures", password + "}").refusal()).isEqualTo(NEEDED);
     done(owner.put("/v1/sessions", password + ",'code':'" + phone.code() + "'}"));
+  }
+
+  @Test
+  void the_apps_entry_is_named_after_the_restaurant_only_in_a_single_shop() {
+    String name = shop.operator().get(shop.path()).text("name");
+
+    done(shop.operator().put("/v1/settings", "{'business':'ONE_RESTAURANT'}"));
+    assertThat(offeredEntry().getPath()).isEqualTo("/" + name + ":owner");
+    done(shop.operator().put("/v1/settings", "{'business':'MARKETPLACE'}"));
+    assertThat(offeredEntry().getPath()).isEqualTo("/127.0.0.1:owner");
+  }
+
+  private URI offeredEntry() {
+    return URI.create(phone.owner().ask(FACTOR + "/secrets", "").text("uri"));
   }
 
   @Test
@@ -145,7 +160,7 @@ class SecondFactorTest {
     done(logIn(phone.code(-1)));
 
     HttpAnswer refused = logIn(phone.code(3));
-    assertThat(refused.text("detail")).contains("the server's clock says");
+    assertThat(refused.text("detail")).containsSubsequence("Try again", "The server's clock says");
     assertThat(Rfc3339.toMillis(refused.text("serverTime")))
         .isBetween(frontEnd.nowMillis() - 2_000, frontEnd.nowMillis());
   }

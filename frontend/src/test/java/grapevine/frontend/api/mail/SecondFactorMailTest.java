@@ -34,7 +34,7 @@ class SecondFactorMailTest extends MailFixture {
     Mail enrolled = next();
     assertThat(enrolled.to()).isEqualTo(ANN);
     assertThat(enrolled.text())
-        .contains("\"ann\"", "now needs a code")
+        .contains("\"ann\"", "now needs a code", "grapevine serve --reset-second-factor")
         .doesNotContain(first.secret().base32());
     Person owner = Phone.enrol(frontEnd, first.owner()).owner();
     assertThat(next().subject()).isEqualTo("Your second factor was replaced");

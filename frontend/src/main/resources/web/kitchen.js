@@ -36,6 +36,7 @@ import {tax, TAX_TITLE} from './shared/tax-name.js';
 import {report, statusLine} from './status/status-line.js';
 import {startReporting, unpairedNotice} from './tablets/reporting.js';
 import {moveCash} from './takings/till.js';
+import {watchVoids} from './takings/void-status.js';
 
 const main = document.getElementById('main');
 const PLACES = {Orders: t('Orders'), Menu: t('Menu'), Offers: t('Offers'), Money: t('Money'), Settings: t('Settings')};
@@ -270,7 +271,9 @@ keepCopies();
 beforeLogOut(mayLogOut);
 report({zone: zoneText()});
 reportPrinter();
-watchAccess(() => VIEWS.has(place().name) ? place().argument : '');
+const shownRestaurant = () => VIEWS.has(place().name) ? place().argument : '';
+watchAccess(shownRestaurant);
+watchVoids(shownRestaurant);
 watchRequirement();
 watchConnection(document.getElementById('banner'), connection => report({connection}));
 watchUnsent(unsent => report({unsent}), order => openOrder(order, settings().minutes));

@@ -131,6 +131,49 @@ class CorrectionsPageTest {
   }
 
   @Test
+  void a_cook_is_warned_before_a_void_waits_and_the_owner_is_called_to_decide_it() {
+    String completed = shop.sell("Reine", "CASH");
+    shop.work(completed, "prepare", "ready", "collect");
+    String open = shop.sell("Reine", "CASH");
+    Workers.employ(shop.home, shop.id, "Noor", "COOK");
+    try (Browser cook = Browser.open(Browser.TABLET)) {
+      cook.keepTimeWith(lyon.cluster().clock());
+      cook.readIn("en");
+      Workers.logIn(cook, shop.home + "/kitchen", "Noor");
+      cook.visit(shop.home + "/kitchen#/ledger/" + shop.id);
+      cook.click(Workers.press(open, "open"));
+      for (String form : List.of("shorten", "cancel-" + open)) {
+        cook.click(Workers.pressOpened(open, form));
+        cook.awaitText(".reason:not([hidden]) .manager-decides", "Give no money back");
+        cook.click(".reason:not([hidden]) .actions .quiet");
+      }
+      cook.click(Workers.pressOpened(open, "cancel-" + open), "[data-reason]");
+      cook.awaitText(".money-trouble", "Only a manager can give it back");
+      cook.click(Workers.pressOpened(open, "close"), Workers.press(completed, "start-void"));
+      cook.awaitText(".reason:not([hidden]) .manager-decides", "Give no money back");
+      cook.click("[data-void]");
+      cook.awaitText(".money-trouble", "This sale still counts");
+      assertThat(cook.count(Workers.pressOpened(completed, "void"))).isZero();
+      cook.click(Workers.pressOpened(completed, "close"));
+      cook.awaitText(Workers.card(completed), "but the sale counts");
+    }
+
+    browser.keepTimeWith(lyon.cluster().clock());
+    browser.run("location.reload()");
+    Workers.awaitStatus(browser, "#voids-waiting", "Voids to decide under Money: 2.");
+    browser.click("#all-statuses", "#voids-waiting a");
+    String entry = "//*[@id='to-check']//li[contains(., '%s')]";
+    String refused = entry.formatted(shop.seen(open).path("number").asText());
+    String allowed = entry.formatted(shop.seen(completed).path("number").asText());
+    browser.click(refused + "//*[@data-settle='SALE_STANDS']");
+    browser.awaitText("#to-check", "a manager has refused its void");
+    browser.click(allowed + "//*[@data-settle='VOIDED']");
+    browser.awaitText("#to-check", "a manager has allowed its void");
+    assertThat(browser.text(allowed)).containsOnlyOnce("Entered by mistake");
+    Workers.awaitNoStatus(browser, "#voids-waiting");
+  }
+
+  @Test
   void an_order_that_is_opened_from_the_history_is_up_to_date() {
     String order = shop.order("COLLECTION", "Reine");
     shop.work(order, "accept", "prepare", "ready");

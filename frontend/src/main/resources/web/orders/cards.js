@@ -2,6 +2,7 @@
 
 import {toCollect} from '../payments/due.js';
 import {askAtHandOver, askTip, handOverOf} from '../payments/hand-over.js';
+import {managerDecidesNotice} from '../payments/manager-decides.js';
 import {approval, hasAuthor} from '../pins/sign-in.js';
 import {addressWarning, mapLink, pinLink} from '../places/map.js';
 import {account, get, newKey, post} from '../shared/api.js';
@@ -163,8 +164,11 @@ export function withReason(id, label, question, work, presets = []) {
   return {open, form};
 }
 
-export const cancelForm = (order, command, presets = []) =>
-  withReason(`cancel-${order.id}`, t('Cancel order'), t('Reason (shown to the customer)'), reason => command('cancel', {reason}), presets);
+export function cancelForm(order, command, presets = []) {
+  const {open, form} = withReason(`cancel-${order.id}`, t('Cancel order'), t('Reason (shown to the customer)'), reason => command('cancel', {reason}), presets);
+  form.prepend(managerDecidesNotice(order) || '');
+  return {open, form};
+}
 
 /** A line in the menu's words, which customers know. */
 export const withChoices = line => `${dishName(line)}${line.choices.length ? ` (${line.choices.map(typed).join(', ')})` : ''}`;

@@ -1,6 +1,7 @@
 // The forms that remove items from an order, and that let an operator correct a completed order.
 
 import {isPaidOnline} from '../payments/due.js';
+import {managerDecidesNotice} from '../payments/manager-decides.js';
 import {put} from '../shared/api.js';
 import {button, checkbox, collapsible, field, fill, h, submitted, trying, unlessBusy} from '../shared/dom.js';
 import {dishName, money} from '../shared/format.js';
@@ -29,6 +30,7 @@ export function shortening(order, command) {
     }
   };
   const form = h('form', {class: 'reason', hidden: true, onsubmit: submitted(() => unlessBusy(form, submit)), oninput: () => isDone || soldOut.offer(changed())},
+    managerDecidesNotice(order),
     h('p', {}, isDone ? [t('How many of each did the customer get?'), ' ', refundAdvice(order)]
       : order.status === 'READY' ? t('How many of each can you still make?') : t('How many of each can you still make? The customer can cancel afterwards.')),
     order.status === 'READY' && isPaidOnline(order) && h('p', {class: 'hint'},

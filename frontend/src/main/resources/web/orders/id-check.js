@@ -1,5 +1,6 @@
 // The ID check for orders with items for adults only, at the door and at the counter.
 
+import {managerDecidesNotice} from '../payments/manager-decides.js';
 import {button, collapsible, h, notice} from '../shared/dom.js';
 import {dishName, money, typed} from '../shared/format.js';
 import {region, t} from '../shared/i18n.js';
@@ -39,7 +40,7 @@ export function idCheckForm(order, command) {
   const rest = restToCollectPence > 0 ? t('Hand over everything except the items for adults, and collect {{amount}}.', {amount: money(restToCollectPence)})
     : t('Hand over everything except the items for adults, and collect nothing. Any money paid online for those items is refunded automatically.');
   const form = h('form', {class: 'reason', hidden: true}, h('p', {}, restLeft ? rest : t('Everything in this order is for adults only. Hand over nothing, and collect nothing.')),
-    h('p', {class: 'actions'}, confirm, button(t('Back'), () => turn(false), {class: 'quiet'})));
+    managerDecidesNotice(order), h('p', {class: 'actions'}, confirm, button(t('Back'), () => turn(false), {class: 'quiet'})));
   const {open, turn} = collapsible(t('No valid ID'), `no-id-${order.id}`, form, confirm);
   return {open, form};
 }

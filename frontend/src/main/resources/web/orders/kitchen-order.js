@@ -100,7 +100,7 @@ export function openOrder(first, minutes, isOffBoard = false) {
     fill(due, h('p', {}, dueMark(order), ' ', outdatedMark(order), ' ', !isUnplaced(laneOf(order.id)) && receiptLink(order)), moneyTrouble(order), !refunds && refundList(order));
     refunds?.show(order);
     delivery?.show(order);
-    const which = stepOf(order) + JSON.stringify([order.lines.map(line => line.quantity), order.amendments, order.payments, order.payment?.refunds, order.balance]);
+    const which = stepOf(order) + JSON.stringify([order.lines.map(line => line.quantity), order.amendments, order.payments, order.payment?.refunds, order.balance, order.authors?.saleStands]);
     if (status !== which) {
       status = which;
       const focused = document.activeElement;

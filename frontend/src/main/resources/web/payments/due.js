@@ -26,10 +26,10 @@ export const isNoLongerPaid = order => order.payment?.method === 'ONLINE' && Boo
 /** What staff have to give back. */
 export const overpaid = order => order.balance?.overpaidPence ?? 0;
 
-export const saleStandsText = order => order?.authors?.saleStands && t('This sale still counts, and its money stays in the till, because no manager has allowed its void.');
+export const saleStandsText = order => order?.authors?.saleStands && t('This sale still counts, and its money stays in the till. Only a manager can give it back.');
 
 export const removedDishesText = order => !order.authors?.saleStands && order.authors?.removedDishesCount
-  && t('The removed dishes still count, and their money stays in the till, because no manager has allowed their removal.');
+  && t('The removed dishes still count, and their money stays in the till. Only a manager can give it back.');
 
 /** PAID, or the sum with its way if one is stated. Empty if nothing will be handed over. */
 export function dueText(order) {

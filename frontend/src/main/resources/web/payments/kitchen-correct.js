@@ -1,12 +1,12 @@
 // @ts-check
 // Corrects how an order was paid, and voids a sale at the counter.
 
-import {isOwnSale} from '../pins/author.js';
 import {actsAsTablet} from '../shared/api.js';
 import {button, collapsible, h} from '../shared/dom.js';
 import {t} from '../shared/i18n.js';
 import {may} from '../shared/rights.js';
 import {askPayments, paymentsText} from './in-person.js';
+import {managerDecidesNotice, needsManager} from './manager-decides.js';
 import {shownOf} from './shown.js';
 
 /** @typedef {(name: string, body: object) => Promise<boolean>} Command */
@@ -22,7 +22,8 @@ const mayCorrect = order => actsAsTablet() || may('MANAGE', order.restaurantId);
 /** @param {Api<'Order'>} order */
 export function mayVoid(order) {
   const soldBy = order.payment?.door?.soldBy;
-  return Boolean(soldBy) && paidInPerson(order).length > 0 && order.payment?.refunds.length === 0 && (mayCorrect(order) || isOwnSale(order));
+  const isAskedFor = needsManager(order) && order.authors?.saleStands;
+  return Boolean(soldBy) && paidInPerson(order).length > 0 && order.payment?.refunds.length === 0 && !isAskedFor;
 }
 
 /**
@@ -40,7 +41,8 @@ export function paymentCorrections(order, command) {
     return payments && command('payments', {payments, shown});
   };
   const reasons = REASONS.map(reason => button(reason, () => command('void', {reason, shown}), {'data-void': ''}));
-  const form = h('div', {class: 'reason', hidden: true}, h('p', {}, t('Why is this sale voided? Once that is done, give back {{payments}}.', {payments: paymentsText(inPerson)})),
+  const form = h('div', {class: 'reason', hidden: true}, managerDecidesNotice(order),
+    h('p', {}, needsManager(order) ? t('Why should this sale be voided?') : t('Why is this sale voided? Once that is done, give back {{payments}}.', {payments: paymentsText(inPerson)})),
     h('p', {class: 'actions'}, reasons, button(t('Back'), () => turn(false), {class: 'quiet'})));
   const isVoidable = mayVoid(order);
   const {open, turn} = collapsible(t('Void sale'), 'void', form, reasons[0]);

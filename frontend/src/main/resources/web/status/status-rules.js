@@ -27,6 +27,7 @@ import {t} from '../shared/i18n.js';
  * @property {{noLongerPaid: string[], hasMore: boolean, isOperator: boolean}} [board]
  * @property {{text: string, href: string}} [cases] payments that need attention
  * @property {{count: number, href: string}} [access] entries that the owner has to keep or remove
+ * @property {{count: number, href: string}} [voids] sales whose void or removal of dishes waits for a manager
  * @property {{href: string}} [mustEnrol] the manager has to turn on a second factor
  * @property {{text: string, href: string}} [fewRecoveryCodes] the person has few or no recovery codes left
  * @property {{state: 'ask' | 'wait' | 'refused', confirm: Work}} [update] another release is ready: see orders/kitchen-update.js
@@ -48,7 +49,7 @@ export function statusesOf(state) {
   const all = [
     ringing(state) || (!isCut && waiting(state)), ...[refusedTaps(state), !isCut && silence(state), ...printer(state), noLongerPaid(state)].map(withOutage),
     isCut && outage(state), isCut && !ringing(state) && waiting(state), ...isCut ? [] : [partial, paused, unsent, connectionNews].map(rule => rule(state)),
-    soundQuestion(state), problem(state), !isCut && closed(state), ...boardLimits(state), update(state), mustEnrol(state), fewRecoveryCodes(state), access(state), cases(state), sleeps(state), zone(state), sound(state, isCut),
+    soundQuestion(state), problem(state), !isCut && closed(state), ...boardLimits(state), update(state), mustEnrol(state), fewRecoveryCodes(state), access(state), voids(state), cases(state), sleeps(state), zone(state), sound(state, isCut),
   ].flatMap(status => status || []);
   return [...all.filter(({level}) => level !== 'fine'), ...all.filter(({level}) => level === 'fine')];
 }
@@ -155,6 +156,10 @@ const fewRecoveryCodes = ({fewRecoveryCodes: few}) => few && {id: 'few-recovery-
 /** @type {Rule} */
 const access = ({access: open}) => open
   && {id: 'access-to-check', level: 'warn', text: t('Check who has access to your shop: {{number}} to keep or remove.', {number: open.count}), actions: [{label: t('Show'), href: open.href}]};
+
+/** @type {Rule} */
+const voids = ({voids: open}) => open
+  && {id: 'voids-waiting', level: 'warn', text: t('Voids to decide under Money: {{number}}.', {number: open.count}), actions: [{label: t('Show'), href: open.href}]};
 
 /** @type {Rule} */
 const cases = ({cases: open}) => open && {id: 'money-cases', level: 'warn', text: open.text, actions: [{label: t('Show'), href: open.href}]};

@@ -10,6 +10,6 @@ export const personAt = (author, tablet) => [...new Set([author?.name, tablet])]
 /** @type {(authors?: Api<'SaleAuthors'>) => string} Empty if nobody is known. */
 export const authorsText = ({soldBy, voidedBy, voidedOn, allowedBy, saleStands} = {}) => [
   soldBy?.name && t('Sold by {{name}}', {name: personAt(soldBy)}),
-  voidedBy?.name && (saleStands ? t('Void asked for by {{name}}', {name: personAt(voidedBy, voidedOn)}) : t('Voided by {{name}}', {name: personAt(voidedBy, voidedOn)})),
+  voidedBy?.name && (saleStands ? t('Void asked for by {{name}}, but the sale counts', {name: personAt(voidedBy, voidedOn)}) : t('Voided by {{name}}', {name: personAt(voidedBy, voidedOn)})),
   allowedBy?.name && t('Allowed by {{name}}', {name: personAt(allowedBy)}),
 ].filter(Boolean).join(' · ');

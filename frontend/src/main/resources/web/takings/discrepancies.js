@@ -10,7 +10,7 @@ import {today} from '../shared/opening.js';
 import {address} from '../shared/router.js';
 import {personAt} from './authors.js';
 import {plusDays} from './periods.js';
-import {entriesOf, isAmiss, isRefusedVoid, isUnsettled, needsAnswer} from './till-log.js';
+import {EARLIER_DAYS, entriesOf, isAmiss, isRefusedVoid, isUnsettled, needsAnswer} from './till-log.js';
 
 /**
  * @typedef {import('./till-log.js').Item} Item
@@ -19,8 +19,6 @@ import {entriesOf, isAmiss, isRefusedVoid, isUnsettled, needsAnswer} from './til
  * @typedef {{id: string, body: object}} Settlement
  * @typedef {{field: string, given?: string, text: string, answers: Record<string, string>}} Question The answer is sent in this field.
  */
-
-const EARLIER_DAYS = 7;
 
 /** @type {(item: Item) => HTMLElement | false} */
 export const handOverList = ({handOvers = []}) => handOvers.length > 1 && h('div', {}, handOvers.map(({at, by, tablet, payments}) =>

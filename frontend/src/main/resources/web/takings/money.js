@@ -20,7 +20,9 @@ import {ordersOf} from './history.js';
 import {METHOD_LABELS, paidBy} from './methods.js';
 import {faultOf, periodChooser, periodIn, periodName, plusDays, shortDay} from './periods.js';
 import {addedTaxTable, amount, tableHead, tableRow, vatTable} from './tables.js';
+import {isLeftToManager} from './till-log.js';
 import {tillLog} from './to-check.js';
+import {lookForVoids} from './void-status.js';
 
 const MONTH_DAYS = 31;
 const SERVICES = {DELIVERY: t('Deliveries'), COLLECTION: t('Collections')};
@@ -100,6 +102,8 @@ function sections({takings, entries, debts}, {orders, unrated, listed}, {id, pat
   const day = entries && {path, day: period.from, isCashedUp: Boolean(ledger.days[0]?.cashedUpAt), read: () => read(path, period, leaving), changed};
   const isEmpty = ledger.kinds.length === 0;
   const hours = ledger.hours.length > 0 && hourChart(ledger);
+  // The status line must not lag behind a decision that this view shows.
+  ledger.till?.items.some(isLeftToManager) && lookForVoids(id);
   const {toCheck, record} = tillLog(ledger, {path, changed, orderChanged}, listed);
   const notices = [day?.day === today() && unsettledBefore(id, leaving), debtsNotice(id, debts, period), warnings(takings.money, ledger.till),
     adjustmentsNotice(ledger, entries, drivers), unrated];

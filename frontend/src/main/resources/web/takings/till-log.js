@@ -43,16 +43,46 @@ const OF_ORDER = {
   REMOVAL_FROM_OTHERS_SALE: values => t('Sale {{number}}: the removal of dishes for {{amount}} was left to a manager', values),
 };
 
+/** How far back the page looks for items that nobody has settled. */
+export const EARLIER_DAYS = 7;
+
+/** @type {(kind: Item['kind'], isAllowed: boolean, values: {number?: string, amount: string}) => string} */
+function decided(kind, isAllowed, values) {
+  if (kind === 'REMOVAL_FROM_OTHERS_SALE') {
+    return isAllowed
+      ? t('Sale {{number}}: a manager has allowed the removal of dishes for {{amount}}', values)
+      : t('Sale {{number}}: a manager has refused the removal of dishes for {{amount}}', values);
+  }
+  return isAllowed
+    ? t('Sale {{number}} of {{amount}}: a manager has allowed its void', values)
+    : t('Sale {{number}} of {{amount}}: a manager has refused its void', values);
+}
+
 /** @param {Item} item */
-export const what = ({kind, pence, orderNumber: number, count}) =>
-  kind === 'CASH_MOVED' ? moved(pence) : OF_ORDER[kind]({number, amount: money(Math.abs(pence)), pence, count});
+export function what({kind, pence, orderNumber: number, count, discrepancy}) {
+  if (kind === 'CASH_MOVED') {
+    return moved(pence);
+  }
+  const values = {number, amount: money(Math.abs(pence)), pence, count};
+  return discrepancy?.decision ? decided(kind, discrepancy.decision !== 'SALE_STANDS', values) : OF_ORDER[kind](values);
+}
+
+/** @type {(item: Item) => boolean} Whether it is a void or a removal of dishes that waits for a manager, or has waited. */
+export const isLeftToManager = ({kind}) => ['VOID_OF_OTHERS_SALE', 'VOID_OF_CLOSED_DAY', 'REMOVAL_FROM_OTHERS_SALE'].includes(kind);
+
+/** @type {(item: Item, request: Item) => boolean} Whether the item is only the void that a manager has made of this request. */
+export const isVoidFor = (item, {kind, discrepancy, accountName, reason}) =>
+  item.kind === 'VOID' &&
+  kind !== 'REMOVAL_FROM_OTHERS_SALE' &&
+  Boolean(discrepancy?.decision?.startsWith('VOIDED')) &&
+  item.accountName === accountName &&
+  item.reason === reason;
 
 /** @type {(item: Item) => boolean} */
 export const isUnsettled = item => item.discrepancy?.settled === false;
 
 /** @type {(item: Item) => boolean} Whether a manager has to say what has happened, and cannot just mark it as checked. */
-export const needsAnswer = ({kind}) =>
-  ['SECOND_HAND_OVER', 'VOID_OF_OTHERS_SALE', 'VOID_OF_CLOSED_DAY', 'REMOVAL_FROM_OTHERS_SALE'].includes(kind);
+export const needsAnswer = item => item.kind === 'SECOND_HAND_OVER' || isLeftToManager(item);
 
 /** @type {(item: Item) => boolean} Whether it should be put right before the day is cashed up. */
 export const isAmiss = item =>

@@ -9,7 +9,7 @@ import {when} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {authorsText} from './authors.js';
 import {handOverList, settleAll, settlement, whereAndWhen} from './discrepancies.js';
-import {entriesOf, isAmiss, isRefusedVoid, mostImportantFirst, needsAnswer, needsOwner, what} from './till-log.js';
+import {entriesOf, isAmiss, isRefusedVoid, isVoidFor, mostImportantFirst, needsAnswer, needsOwner, what} from './till-log.js';
 
 /**
  * @typedef {import('./till-log.js').Item} Item
@@ -62,7 +62,9 @@ const listOf = (entries, shop, days) =>
         h('strong', {}, what(first)),
         circumstances(first),
         first.authors?.voidedBy && h('p', {class: 'soft small'}, authorsText(first.authors)),
-        others.map(item => [h('p', {class: 'small'}, what(item)), circumstances(item)]),
+        others
+          .filter(item => !items.some(request => isVoidFor(item, request)))
+          .map(item => [h('p', {class: 'small'}, what(item)), circumstances(item)]),
         settlement(items, shop, days),
         needsCorrection && first.orderId && orderButton(first.orderId, shop),
       );

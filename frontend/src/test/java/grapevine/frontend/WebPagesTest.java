@@ -96,7 +96,8 @@ class WebPagesTest {
           Map.entry(
               "access",
               Set.of("accounts", "restaurants", "status", "tablets", "takings", "webhooks")),
-          Map.entry("takings", Set.of("orders", "payments", "restaurants", "offline", "pins")),
+          Map.entry(
+              "takings", Set.of("orders", "payments", "restaurants", "offline", "pins", "status")),
           Map.entry(
               "tablets", Set.of("accounts", "offline", "orders", "pins", "restaurants", "takings")),
           Map.entry("offers", Set.of("restaurants", "takings", "vouchers")),

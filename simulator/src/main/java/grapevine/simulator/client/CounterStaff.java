@@ -1,6 +1,7 @@
 package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Operation;
@@ -263,7 +264,8 @@ final class CounterStaff {
     RemoveOrderItems removal =
         new RemoveOrderItems(id, none, null, now, null, null, seen.amendmentIds());
     String key = "no pie " + id + seen.events().size();
-    if (!colleague.chance(0.4)) {
+    // On the waiting day, front ends refuse a colleague's removal.
+    if (!colleague.chance(0.4) || !workload.hasLevel(FeatureLevel.WAITING_REMOVALS)) {
       takePieOffSale(hand, key, removal);
       return;
     }

@@ -390,9 +390,13 @@ public final class PaymentWorkload extends Workload {
     }
   }
 
+  boolean hasLevel(int level) {
+    return world.isKnownToAll(level);
+  }
+
   /** A cluster serves no calls below the floor. */
   private void openShop() {
-    if (world.isKnownToAll(FeatureLevel.FLOOR)) {
+    if (hasLevel(FeatureLevel.FLOOR)) {
       // Each event is one more action, which costs time.
       if (random.chance(0.3)) {
         subscriber.register();

@@ -278,7 +278,7 @@ final class CounterStaff {
         PAUSE_MICROS,
         () ->
             hand.update(
-                request(key, waiting),
+                request("ask " + key, waiting),
                 isDone -> {
                   if (isDone && !workload.isOver && colleague.chance(0.4)) {
                     takePieOffSale(

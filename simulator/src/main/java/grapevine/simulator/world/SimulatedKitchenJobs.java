@@ -58,8 +58,10 @@ public final class SimulatedKitchenJobs {
   private void repeat(String name, long pauseMicros) {
     if (world.isRunning(name)) {
       report(name);
-      if (world.replica(name).isServing() && !world.replica(name).state().isStarting()) {
-        look(world.replica(name));
+      // Front ends only report.
+      ReplicaMachine replica = world.replica(name);
+      if (replica != null && replica.isServing() && !replica.state().isStarting()) {
+        look(replica);
       }
     }
     world.after(pauseMicros, () -> repeat(name, pauseMicros));

@@ -7,6 +7,7 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.common.time.HostClock;
 import grapevine.common.time.Scheduler;
 import grapevine.common.time.ThreadScheduler;
+import grapevine.common.tls.CipherOrder;
 import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.database.ReplicaDatabase;
@@ -128,6 +129,7 @@ public final class Replica implements AutoCloseable {
     settings.setSslContext(tls.context());
     settings.setIncludeProtocols(ClusterTls.PROTOCOL);
     settings.setWantClientAuth(true);
+    CipherOrder.preferFastest(settings);
     SslConnectionFactory encryption =
         new SslConnectionFactory(settings, HttpVersion.HTTP_1_1.asString());
     // It would compare the host name with the certificate, which names a process.

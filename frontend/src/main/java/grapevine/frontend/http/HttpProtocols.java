@@ -1,5 +1,6 @@
 package grapevine.frontend.http;
 
+import grapevine.common.tls.CipherOrder;
 import grapevine.frontend.tls.ServerCertificates;
 import org.eclipse.jetty.alpn.server.ALPNServerConnectionFactory;
 import org.eclipse.jetty.http.HttpField;
@@ -47,6 +48,7 @@ final class HttpProtocols {
     http2.setConnectProtocolEnabled(false);
     ALPNServerConnectionFactory choice = new ALPNServerConnectionFactory("h2", HTTP_1);
     choice.setDefaultProtocol(HTTP_1);
+    CipherOrder.preferFastest(certificate.contexts());
     SslConnectionFactory tls =
         new SslConnectionFactory(certificate.contexts(), choice.getProtocol());
     // Jetty's own would refuse clients that call a front end by its address.

@@ -158,8 +158,9 @@ public final class LinkMessageDispatcher implements IncomingLink.Listener {
           toHold.put(standby.query().call(), query);
         }
       } else if (message instanceof LinkMessage.Cancel cancel) {
-        toHold.remove(cancel.call());
-        standbys.cancel(connection, cancel.call());
+        if (toHold.remove(cancel.call()) == null) {
+          standbys.cancel(connection, cancel.call());
+        }
       } else if (message instanceof LinkMessage.Consensus ordering) {
         if (isKnown(ordering.sender())) {
           forced.received(ordering);

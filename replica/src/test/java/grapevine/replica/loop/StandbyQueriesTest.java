@@ -45,9 +45,50 @@ class StandbyQueriesTest {
     standbys.cancel(FE1, 1);
     standbys.cancel(FE2, 3);
 
-    time.advance(StandbyQueries.HOLD);
+    time.advance(StandbyQueries.LONG_HOLD);
 
     assertThat(released).containsExactly(3L);
+  }
+
+  @Test
+  void after_a_cancel_that_came_too_late_queries_wait_longer() {
+    hold(1);
+    time.advance(StandbyQueries.HOLD);
+    standbys.cancel(FE1, 1);
+    hold(3);
+
+    time.advance(StandbyQueries.LONG_HOLD.minus(MOMENT));
+    assertThat(released).containsExactly(1L);
+    time.advance(MOMENT);
+    assertThat(released).containsExactly(1L, 3L);
+  }
+
+  @Test
+  void while_cancels_stay_slow_only_the_first_query_is_answered_twice() {
+    for (int call = 0; call < 100; call++) {
+      hold(call);
+      time.advance(StandbyQueries.HOLD.multipliedBy(2));
+      standbys.cancel(FE1, call);
+    }
+
+    assertThat(released).containsExactly(0L);
+  }
+
+  @Test
+  void the_wait_is_short_again_when_cancels_are_quick_or_stay_away() {
+    hold(1);
+    time.advance(StandbyQueries.HOLD);
+    standbys.cancel(FE1, 1);
+    time.advance(StandbyQueries.LONG_HOLD_PERIOD.minus(MOMENT));
+    hold(3);
+    standbys.cancel(FE1, 3);
+
+    hold(5);
+    time.advance(StandbyQueries.HOLD);
+    hold(7);
+    time.advance(StandbyQueries.HOLD);
+
+    assertThat(released).containsExactly(1L, 5L, 7L);
   }
 
   @Test

@@ -53,8 +53,13 @@ record OperationTable(
   }
 
   @Override
+  public boolean mayHave(CallId callId) {
+    return mayContain.test(callId);
+  }
+
+  @Override
   public Optional<OperationRow> find(CallId callId) {
-    if (!mayContain.test(callId)) {
+    if (!mayHave(callId)) {
       return Optional.empty();
     }
     return connection

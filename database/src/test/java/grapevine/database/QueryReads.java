@@ -104,6 +104,11 @@ final class QueryReads {
     }
 
     @Override
+    public boolean mayHave(CallId callId) {
+      return true;
+    }
+
+    @Override
     public Optional<OperationRow> find(CallId callId) {
       return observe(List.of("find", callId), state -> state.row(callId));
     }

@@ -112,7 +112,11 @@ public final class CommittedState {
         view.recent()
             .find(callId, view.sequence())
             .or(() -> view.recent().facts().find(callId, view.sequence()));
-    return recent.isPresent() ? recent.filter(row -> !row.isRemoved()) : tables().find(callId);
+    if (recent.isPresent()) {
+      return recent.filter(row -> !row.isRemoved());
+    }
+    // Most facts were never written. Finding that out needs no transaction.
+    return table.mayHave(callId) ? tables().find(callId) : Optional.empty();
   }
 
   /** A fact that forced updates have left. */

@@ -12,6 +12,9 @@ public interface TableRowReader {
   /** The sequence number of the last row written so far. */
   long sequence();
 
+  /** False if the tables have certainly never had this call id. Reads nothing from the disk. */
+  boolean mayHave(CallId callId);
+
   Optional<OperationRow> find(CallId callId);
 
   /** The rows of orders whose call ids begin with these 64 bits. */
@@ -41,6 +44,11 @@ public interface TableRowReader {
     @Override
     public long sequence() {
       return 0;
+    }
+
+    @Override
+    public boolean mayHave(CallId callId) {
+      return false;
     }
 
     @Override

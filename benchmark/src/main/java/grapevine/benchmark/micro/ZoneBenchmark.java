@@ -10,6 +10,7 @@ import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.Pricing;
 import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteRequest;
+import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.Ring;
 import grapevine.ordering.restaurants.BuiltInCatalogue;
 import grapevine.ordering.restaurants.DeliveryTerms;
@@ -69,7 +70,8 @@ public class ZoneBenchmark {
     return Pricing.price(
             restaurant,
             request,
-            AddressContext.onlineWithoutGeocoder(Optional.empty()),
+            AddressContext.onlineWithoutGeocoder(
+                Optional.of(new Postcode(request.postcode())), Optional.empty()),
             BasketAvailability.NONE,
             Vat.NONE,
             EVENING,

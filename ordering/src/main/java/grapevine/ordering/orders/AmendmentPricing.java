@@ -38,22 +38,21 @@ record AmendmentPricing(BasketQueryHandler baskets) {
             .limits(basket, List.of(), prepare.atMillis())
             .with(RemainingSlotCapacity.UNLIMITED);
     Translator translator = Translator.of(baskets.facts().region(), prepare.language());
-    Quote quote =
-        baskets
-            .shownBasket(
-                restaurant.get(),
-                basket,
-                channel,
-                limits,
-                vatFor(order),
-                prepare.atMillis(),
-                translator)
-            .quote();
+    BasketQueryHandler.PricedBasket priced =
+        baskets.shownBasket(
+            restaurant.get(),
+            basket,
+            channel,
+            limits,
+            vatFor(order),
+            prepare.atMillis(),
+            translator);
+    Quote quote = priced.quote();
     Region region = baskets.facts().region();
-    AddressContext context = baskets.contextOf(basket, channel, region, prepare.atMillis());
+    AddressContext context = priced.address();
     // The fees are those of all the order's dishes.
     long subtotal = order.subtotalPence() + quote.subtotalPence();
-    Destination destination = Destination.of(restaurant.get(), basket, context, subtotal, region);
+    Destination destination = Destination.of(restaurant.get(), basket, context, subtotal);
     long feePence =
         destination.terms().feeFor(subtotal, restaurant.get().metresTo(context.place()));
     long serviceFeePence = Pricing.serviceFee(limits, subtotal, region);
@@ -72,7 +71,7 @@ record AmendmentPricing(BasketQueryHandler baskets) {
                 || baskets.facts().isDecided(Hash128.ofHex(prepare.id()).toCallId()));
     return request.postcode() == null
         ? prepared
-        : baskets.awaiting(prepared, basket, restaurant, prepare.atMillis());
+        : baskets.awaiting(prepared, basket, restaurant.get(), context, prepare.atMillis());
   }
 
   private AmendOrder amendment(

@@ -49,7 +49,8 @@ public record BasketQueryHandler(
     OrderQueryHandler orderAnswers,
     PlaceReader places) {
   /** A priced basket, and what it would reserve of its offers. */
-  record PricedBasket(Quote quote, OfferChooser.Choice offers, BasketAvailability limits) {
+  record PricedBasket(
+      Quote quote, OfferChooser.Choice offers, BasketAvailability limits, AddressContext address) {
     List<OfferCandidate> counted() {
       return limits.offers().stream()
           .filter(it -> it.limit() != null)
@@ -92,7 +93,7 @@ public record BasketQueryHandler(
             fallback(basket, restaurant.get(), request, get.channel(), get.atMillis(), translator)
                 .map(PricedBasket::quote)
                 .orElse(null));
-    return awaiting(quoted, request, restaurant, get.atMillis());
+    return awaiting(quoted, request, restaurant.get(), basket.address, get.atMillis());
   }
 
   Answer prepared(OrderQuery.PrepareOrder prepare) throws CommittedState.Outdated {
@@ -185,7 +186,9 @@ public record BasketQueryHandler(
                 .map(it -> new OrderQuery.Fallback(it.quote, it.claims(), isLimited ? true : null))
                 .orElse(null),
             OrderScreener.isNeededAt(request.restaurantId(), facts) ? true : null);
-    return awaiting(prepared, request, restaurant, prepare.atMillis());
+    return basket.isEmpty()
+        ? prepared
+        : awaiting(prepared, request, restaurant.get(), basket.get().address, prepare.atMillis());
   }
 
   /**
@@ -193,18 +196,15 @@ public record BasketQueryHandler(
    * answer is valid without it.
    */
   Answer awaiting(
-      Answer answer, QuoteRequest request, Optional<Restaurant> restaurant, long atMillis)
+      Answer answer,
+      QuoteRequest request,
+      Restaurant restaurant,
+      AddressContext address,
+      long atMillis)
       throws CommittedState.Outdated {
-    Region region = facts.region();
     Optional<Postcode> postcode =
-        restaurant
-            .filter(any -> request.service() == FulfilmentType.DELIVERY)
-            .flatMap(
-                at ->
-                    at.position() == null
-                        ? at.postcode()
-                        : Postcode.parse(request.postcode(), region));
-    if (postcode.isEmpty()) {
+        restaurant.position() == null ? restaurant.postcode() : address.postcode();
+    if (request.service() != FulfilmentType.DELIVERY || postcode.isEmpty()) {
       return answer;
     }
     PlaceReader.Found where = places.find(postcode.get(), atMillis);
@@ -314,9 +314,12 @@ public record BasketQueryHandler(
 
   /** Null if it is not known. The postcode may have been looked up since the profile was saved. */
   GeoPoint position(Restaurant restaurant, long atMillis) throws CommittedState.Outdated {
-    Optional<Postcode> postcode = restaurant.postcode();
-    if (restaurant.position() != null || postcode.isEmpty()) {
+    if (restaurant.position() != null) {
       return restaurant.position();
+    }
+    Optional<Postcode> postcode = restaurant.postcode();
+    if (postcode.isEmpty()) {
+      return null;
     }
     return places
         .find(postcode.get(), atMillis)
@@ -344,7 +347,10 @@ public record BasketQueryHandler(
     PricedBasket left =
         shownBasket(restaurant, request, channel, limits.withVoucherLeft(), atMillis, translator);
     return new PricedBasket(
-        left.quote.with(BasketAvailability.voucherUsedUp(translator)), left.offers, limits);
+        left.quote.with(BasketAvailability.voucherUsedUp(translator)),
+        left.offers,
+        limits,
+        left.address);
   }
 
   private PricedBasket shownBasket(
@@ -385,13 +391,15 @@ public record BasketQueryHandler(
       priced =
           Pricing.price(restaurant, request, context, limits.with(all), vat, atMillis, translator);
     }
-    return new PricedBasket(priced.quote(), priced.offers(), limits);
+    return new PricedBasket(priced.quote(), priced.offers(), limits, context);
   }
 
-  AddressContext contextOf(QuoteRequest request, Channel channel, Region region, long atMillis)
+  private AddressContext contextOf(
+      QuoteRequest request, Channel channel, Region region, long atMillis)
       throws CommittedState.Outdated {
     Optional<Postcode> postcode = Postcode.parse(request.postcode(), region);
     return new AddressContext(
+        postcode,
         postcode.isEmpty() ? Optional.empty() : places.find(postcode.get(), atMillis).place(),
         !facts.settings().mapsOrOff().geocoderUrl().isEmpty(),
         channel != Channel.ONLINE);

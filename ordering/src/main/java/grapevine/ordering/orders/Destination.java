@@ -1,6 +1,5 @@
 package grapevine.ordering.orders;
 
-import grapevine.common.region.Region;
 import grapevine.ordering.GeoPoint;
 import grapevine.ordering.orders.DeliverTo.AtAddress;
 import grapevine.ordering.orders.DeliverTo.Unlocated;
@@ -49,13 +48,9 @@ record Destination(
    * @param subtotalPence the price of the dishes, on which the fee and the minimum depend
    */
   static Destination of(
-      Restaurant restaurant,
-      QuoteRequest request,
-      AddressContext context,
-      long subtotalPence,
-      Region region) {
-    Optional<Postcode> postcode = Postcode.parse(request.postcode(), region);
-    return new Decision(restaurant, request, context, subtotalPence, postcode).destination();
+      Restaurant restaurant, QuoteRequest request, AddressContext context, long subtotalPence) {
+    return new Decision(restaurant, request, context, subtotalPence, context.postcode())
+        .destination();
   }
 
   /** The zone that staff have chosen, if the restaurant still has it. */

@@ -84,15 +84,13 @@ public final class Pricing {
     for (QuotedLine line : lines) {
       subtotal = Money.sum(subtotal, line.linePence());
     }
-    Destination to =
-        isDelivery
-            ? Destination.of(restaurant, request, context, subtotal, translator.region())
-            : null;
+    Destination to = isDelivery ? Destination.of(restaurant, request, context, subtotal) : null;
     if (!restaurant.offers(request.service())) {
       issues.add(
           new QuoteIssue(Code.SERVICE_NOT_OFFERED, "/service", notOffered(restaurant, translator)));
     } else if (isDelivery) {
-      checkDelivery(restaurant, request, to, subtotal, metres, translator, issues);
+      checkDelivery(
+          restaurant, request, context.postcode(), to, subtotal, metres, translator, issues);
     }
     boolean isCooked =
         new OrderTimeCheck(restaurant, timing, limits.quarters(), atMillis)
@@ -282,6 +280,7 @@ public final class Pricing {
   private static void checkDelivery(
       Restaurant restaurant,
       QuoteRequest request,
+      Optional<Postcode> postcode,
       Destination to,
       long subtotal,
       Integer metres,
@@ -309,7 +308,7 @@ public final class Pricing {
       issues.add(new QuoteIssue(Code.POSTCODE_REQUIRED, "/postcode", detail));
       return;
     }
-    Optional<Postcode> postcode = Postcode.parse(request.postcode(), region);
+
     if (postcode.isEmpty()) {
       String detail =
           country.hasNamedAreas()

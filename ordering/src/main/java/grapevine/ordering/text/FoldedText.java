@@ -12,7 +12,8 @@ public final class FoldedText {
 
   public static String of(String text) {
     String plain = text.toLowerCase(Locale.ROOT);
-    if (isPlain(plain)) {
+    // Saves the work for most texts: a city has a million dishes.
+    if (TextCleaner.isPlainAscii(plain)) {
       return plain;
     }
     String apart = Normalizer.normalize(TextCleaner.narrow(text), Normalizer.Form.NFD);
@@ -36,17 +37,5 @@ public final class FoldedText {
       case '\u0153' -> folded.append("oe");
       default -> folded.appendCodePoint(c);
     }
-  }
-
-  /** Saves the work for most texts in lower case: a city has a million dishes. */
-  private static boolean isPlain(String text) {
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      boolean isOneSpace = c == ' ' && i > 0 && i + 1 < text.length() && text.charAt(i - 1) != ' ';
-      if (!isOneSpace && (c < '!' || c > '~' || c == '`')) {
-        return false;
-      }
-    }
-    return true;
   }
 }

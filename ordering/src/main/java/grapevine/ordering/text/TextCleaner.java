@@ -45,6 +45,9 @@ public final class TextCleaner {
    * disappear.
    */
   public static String plain(String typed) {
+    if (isPlainAscii(typed)) {
+      return typed;
+    }
     StringBuilder kept = new StringBuilder(typed.length());
     line(typed)
         .codePoints()
@@ -56,7 +59,19 @@ public final class TextCleaner {
 
   /** Like {@link #plain}, and full-width letters and digits, as of Asian keyboards, are ASCII. */
   static String narrow(String typed) {
-    return plain(Normalizer.normalize(typed, Normalizer.Form.NFKC));
+    return isPlainAscii(typed) ? typed : plain(Normalizer.normalize(typed, Normalizer.Form.NFKC));
+  }
+
+  /** Whether the text is words of ASCII with single spaces, which {@link #narrow} leaves alone. */
+  static boolean isPlainAscii(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      boolean isOneSpace = c == ' ' && i > 0 && i + 1 < text.length() && text.charAt(i - 1) != ' ';
+      if (!isOneSpace && (c < '!' || c > '~' || c == '`')) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static int plain(int c) {

@@ -8,6 +8,7 @@ import grapevine.ordering.orders.DeliverTo.AtAddress;
 import grapevine.ordering.orders.DeliverTo.Unlocated;
 import grapevine.ordering.places.AddressLookup.Outcome;
 import grapevine.ordering.places.AddressLookup.Result;
+import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.PostcodePositionEstimate;
 import grapevine.ordering.restaurants.BuiltInCatalogue;
 import grapevine.ordering.restaurants.DeliveryTerms;
@@ -237,8 +238,10 @@ class DestinationTest {
             pin,
             lookup,
             zone);
-    AddressContext context = new AddressContext(postcode, hasGeocoder, isByStaff);
-    return Destination.of(restaurant, request, context, subtotalPence, PLAIN.region());
+    AddressContext context =
+        new AddressContext(
+            Optional.of(new Postcode(request.postcode())), postcode, hasGeocoder, isByStaff);
+    return Destination.of(restaurant, request, context, subtotalPence);
   }
 
   private long fee(Destination to) {

@@ -102,7 +102,7 @@ class OrderTimeCheckTest {
     return Pricing.price(
             BuiltInCatalogue.load().restaurant(CLOSED_EARLY).orElseThrow(),
             request,
-            AddressContext.onlineWithoutGeocoder(Optional.empty()),
+            AddressContext.onlineWithoutGeocoder(Optional.empty(), Optional.empty()),
             BasketAvailability.NONE.with(quarters),
             Vat.NONE,
             MORNING,

@@ -176,7 +176,7 @@ class PricingTest {
             Pricing.price(
                     soldOut,
                     request,
-                    AddressContext.onlineWithoutGeocoder(Optional.empty()),
+                    AddressContext.onlineWithoutGeocoder(Optional.empty(), Optional.empty()),
                     BasketAvailability.NONE,
                     Vat.NONE,
                     NIGHT,
@@ -274,7 +274,8 @@ class PricingTest {
     return Pricing.price(
             restaurant(request.restaurantId()),
             request,
-            AddressContext.onlineWithoutGeocoder(place),
+            AddressContext.onlineWithoutGeocoder(
+                Postcode.parse(request.postcode(), Region.byDefault()), place),
             BasketAvailability.NONE.with(voucher),
             Vat.NONE,
             atMillis,

@@ -62,7 +62,7 @@ class MenuIndexTest {
     return Pricing.price(
             restaurant,
             request,
-            AddressContext.onlineWithoutGeocoder(Optional.empty()),
+            AddressContext.onlineWithoutGeocoder(Optional.empty(), Optional.empty()),
             BasketAvailability.NONE,
             Vat.NONE,
             0,

@@ -1,7 +1,9 @@
 package grapevine.ordering.kitchens;
 
+import grapevine.common.Hash128;
 import grapevine.common.RendezvousRanking;
 import grapevine.common.kitchen.KitchenPresence;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.restaurants.BuiltInCatalogue;
@@ -15,16 +17,19 @@ import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.state.WorkListRange;
+import grapevine.protocol.CallId;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Update;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One member's watch over the kitchens. It finds the orders that wait for an absent kitchen, and
@@ -49,9 +54,9 @@ public final class KitchenMonitor {
   private final MemberId me;
   private final KitchenPresence presence;
 
-  // By order id. An order leaves these when it no longer waits.
-  private final Map<String, Alert> waiting = new TreeMap<>();
-  private final Set<String> alerted = new TreeSet<>();
+  // An order leaves these when it no longer waits. The value is the id of the order's restaurant.
+  private Map<CallId, String> waiting = new LinkedHashMap<>();
+  private final Set<CallId> alerted = new HashSet<>();
 
   // By restaurant: when it last had an order that waited long, and when it was last alerted.
   private final Map<String, Long> lateAtMillis = new TreeMap<>();
@@ -96,9 +101,12 @@ public final class KitchenMonitor {
 
   /** Notes that an alert has gone out, for all orders that were waiting at the last look. */
   public void alerted(String restaurantId) {
-    waiting.values().stream()
-        .filter(order -> order.restaurantId.equals(restaurantId))
-        .forEach(order -> alerted.add(order.orderId));
+    waiting.forEach(
+        (order, restaurant) -> {
+          if (restaurant.equals(restaurantId)) {
+            alerted.add(order);
+          }
+        });
   }
 
   /** The restaurants that would take orders for now if their kitchens were there. */
@@ -172,40 +180,59 @@ public final class KitchenMonitor {
 
   private void readWaitingOrders(CommittedState state, long nowMillis)
       throws CommittedState.Outdated {
-    WorkListRange late =
-        new WorkListRange(
-            IndexKeys.ofUnanswered(),
-            ListCursor.endOf(nowMillis - ALERT_MILLIS),
-            nowMillis - LATE_MILLIS,
-            true);
-    Set<String> ids = new TreeSet<>();
-    for (WorkListEntry entry : state.listed(late, ORDERS_MAX)) {
-      String id = entry.orderId();
-      ids.add(id);
-      if (!waiting.containsKey(id)) {
-        Optional<OrderReader.Found> found = OrderReader.once(state).find(id);
-        found.ifPresent(order -> waiting.put(id, new Alert(order.placed().restaurantId(), id)));
+    Map<CallId, String> restaurants = new HashMap<>(waiting);
+    Set<String> boardsRead = new HashSet<>();
+    Map<CallId, String> stillWaiting = new LinkedHashMap<>();
+    for (WorkListEntry entry : lateIn(IndexKeys.ofUnanswered(), state, nowMillis)) {
+      String id = restaurants.get(entry.order());
+      if (id == null) {
+        id = restaurantOf(entry, state);
+        // This list names no restaurants. But the restaurant's board lists its other orders, and is
+        // much cheaper to read than they are.
+        if (id != null && boardsRead.add(id)) {
+          for (WorkListEntry other : lateIn(IndexKeys.ofRestaurant(id), state, nowMillis)) {
+            restaurants.put(other.order(), id);
+          }
+        }
+      }
+      if (id != null) {
+        stillWaiting.put(entry.order(), id);
+        lateAtMillis.put(id, nowMillis);
       }
     }
-    waiting.keySet().retainAll(ids);
-    alerted.retainAll(ids);
-    waiting.values().forEach(order -> lateAtMillis.put(order.restaurantId, nowMillis));
+    waiting = stillWaiting;
+    alerted.retainAll(waiting.keySet());
     lateAtMillis.values().removeIf(at -> nowMillis - at > LATE_MILLIS);
+  }
+
+  /** The entries of a list that have waited long enough for an alert, the newest first. */
+  private static List<WorkListEntry> lateIn(long list, CommittedState state, long nowMillis)
+      throws CommittedState.Outdated {
+    ListCursor newest = ListCursor.endOf(nowMillis - ALERT_MILLIS);
+    return state.listed(new WorkListRange(list, newest, nowMillis - LATE_MILLIS, true), ORDERS_MAX);
+  }
+
+  /** Null if this release cannot read the order. */
+  private static @Nullable String restaurantOf(WorkListEntry order, CommittedState state)
+      throws CommittedState.Outdated {
+    return OrderReader.once(state)
+        .find(order.orderId())
+        .map(found -> found.placed().restaurantId())
+        .orElse(null);
   }
 
   private List<Alert> alerts(List<MemberId> heard, long nowMillis) {
     alertedAtMillis.values().removeIf(at -> nowMillis - at >= ALERTS_APART_MILLIS);
     List<Alert> alerts = new ArrayList<>();
-    for (Alert order : waiting.values()) {
-      String id = order.restaurantId;
-      if (!alerted.contains(order.orderId)
-          && !alertedAtMillis.containsKey(id)
-          && isAbsent(id, nowMillis)
-          && isMine(id, heard)) {
-        alertedAtMillis.put(id, nowMillis);
-        alerts.add(order);
-      }
-    }
+    Set<String> checked = new HashSet<>(alertedAtMillis.keySet());
+    waiting.forEach(
+        (order, id) -> {
+          boolean isFirstNew = !alerted.contains(order) && checked.add(id);
+          if (isFirstNew && isAbsent(id, nowMillis) && isMine(id, heard)) {
+            alertedAtMillis.put(id, nowMillis);
+            alerts.add(new Alert(id, DerivedIds.orderId(Hash128.of(order))));
+          }
+        });
     return alerts;
   }
 

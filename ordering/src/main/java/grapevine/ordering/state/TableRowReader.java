@@ -38,9 +38,7 @@ public interface TableRowReader {
   List<OperationRow> between(long after, long upTo, List<OperationKind> kinds);
 
   /** Tables without rows. */
-  final class None implements TableRowReader {
-    private None() {}
-
+  class None implements TableRowReader {
     @Override
     public long sequence() {
       return 0;

@@ -13,9 +13,13 @@ import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.ReadView;
+import grapevine.ordering.state.RecentRows;
 import grapevine.ordering.state.RowsOnDisk;
 import grapevine.ordering.state.TableRowReader;
+import grapevine.ordering.state.WorkListEntry;
+import grapevine.ordering.state.WorkListRange;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.DurableState.Timestamps;
@@ -26,6 +30,7 @@ import grapevine.protocol.Token;
 import grapevine.protocol.Update;
 import grapevine.protocol.VectorTimestamp;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -48,6 +53,10 @@ final class InMemoryShop {
   }
 
   String place(String key) {
+    return place(key, restaurantId);
+  }
+
+  String place(String key, String restaurant) {
     Hash128 hash = DerivedIds.callId("c", key);
     List<QuotedLine> cod = List.of(new QuotedLine("cod", "Cod", 1, 900, 900, List.of()));
     PlaceOrder order =
@@ -56,7 +65,7 @@ final class InMemoryShop {
             "c",
             hash,
             nowMillis.getAsLong(),
-            restaurantId,
+            restaurant,
             "The Chippy",
             FulfilmentType.COLLECTION,
             null,
@@ -111,6 +120,31 @@ final class InMemoryShop {
     return new CommittedState(
         TableRowReader.NONE,
         new ReadView(timestamps, List.of(), state.sequence(), 0, state.level(), state.recent()));
+  }
+
+  /** The same orders and lists as if they were in the tables. Tells which orders are read. */
+  CommittedState written(Consumer<CallId> onRead) {
+    CommittedState committed = committed();
+    TableRowReader tables =
+        new TableRowReader.None() {
+          @Override
+          public List<OperationRow> orderAndEvents(CallId order) {
+            onRead.accept(order);
+            return state.recent().newest(order).stream().toList();
+          }
+
+          @Override
+          public List<WorkListEntry> listed(WorkListRange range, long limit) {
+            try {
+              return committed.listed(range, Math.toIntExact(limit));
+            } catch (CommittedState.Outdated impossible) {
+              throw new AssertionError(impossible);
+            }
+          }
+        };
+    return new CommittedState(
+        tables,
+        new ReadView(committed.timestamps(), List.of(), 0, 0, state.level(), new RecentRows()));
   }
 
   private Update update(CallId callId, Operation operation) {

@@ -22,6 +22,7 @@ import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.webhooks.AddWebhook;
 import grapevine.ordering.webhooks.EventType;
 import grapevine.ordering.webhooks.Webhook;
+import grapevine.protocol.CallId;
 import grapevine.protocol.Update;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,6 +69,37 @@ class KitchenMonitorTest {
     }
     runUntil(400);
     assertThat(happened).containsExactly("70: alert", "100: alert");
+  }
+
+  @Test
+  void each_restaurant_gets_an_alert_that_names_one_of_its_own_orders() throws Exception {
+    List<KitchenMonitor.Alert> expected = new ArrayList<>();
+    for (String restaurant : List.of(SHOP, "other", "third")) {
+      shop.place("older at " + restaurant, restaurant);
+      second++;
+      expected.add(new KitchenMonitor.Alert(restaurant, shop.place(restaurant, restaurant)));
+    }
+    runUntil(60);
+    second = 80;
+
+    assertThat(monitor.look(shop.committed(), List.of(InMemoryShop.ME), nowMillis()).alerts())
+        .containsExactlyInAnyOrderElementsOf(expected);
+  }
+
+  @Test
+  void of_a_restaurants_waiting_orders_only_one_is_read() throws Exception {
+    for (int i = 0; i < 100; i++) {
+      shop.place("order " + i);
+    }
+    runUntil(60);
+    second = 80;
+    List<CallId> read = new ArrayList<>();
+
+    KitchenMonitor.Findings findings =
+        monitor.look(shop.written(read::add), List.of(InMemoryShop.ME), nowMillis());
+
+    assertThat(findings.alerts()).hasSize(1);
+    assertThat(read).hasSize(1);
   }
 
   @Test

@@ -135,7 +135,9 @@ public final class FrontEndProcess {
   private void run(Supplier<Argon2id> argon2id) throws Exception {
     loop.observe(streams);
     loop.start();
-    AdmissionControl admission = new AdmissionControl(scheduler.clock(), this::lateness);
+    AdmissionControl admission =
+        new AdmissionControl(
+            scheduler.clock(), () -> server.waitNanos() / ORDER_WAIT_NANOS_MAX, this::laterWait);
     metrics.admission(admission::limit, admission::underWay);
     metrics.streams(streams::count);
     server.start(
@@ -146,10 +148,9 @@ public final class FrontEndProcess {
         scheduler.clock());
   }
 
-  /** A paid order waits for all three, one after the other. */
-  private double lateness() {
-    return (server.waitNanos() + loop.outboxBacklogNanos() + streams.kitchenWaitNanos())
-        / ORDER_WAIT_NANOS_MAX;
+  /** A paid order waits for both, one after the other. */
+  private double laterWait() {
+    return (loop.outboxBacklogNanos() + streams.kitchenWaitNanos()) / ORDER_WAIT_NANOS_MAX;
   }
 
   public String url() {

@@ -1,8 +1,8 @@
 package grapevine.frontend.http;
 
 import grapevine.common.LruMaps;
-import grapevine.common.TokenBucket;
 import grapevine.common.time.HostClock;
+import grapevine.protocol.RetryBudget;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.DoubleSupplier;
@@ -47,8 +47,14 @@ public final class AdmissionControl {
   /** Minutes of orders on a busy machine. */
   static final int REMEMBERED_ORDERS_MAX = 20_000;
 
-  /** In a second. A flood of orders must not spend the machine on looking them up. */
+  /** So many lookups may come at once, such as for the orders of a front end that has failed. */
   static final int LOOKUPS_MAX = 200;
+
+  /** As {@link RetryBudget#earn} counts time. */
+  private static final long TICK_NANOS = 10_000_000;
+
+  /** {@link #admittedPart} is an average over about so many requests. */
+  private static final int RECENT_REQUESTS = 256;
 
   private static final long LOG_NANOS = 10_000_000_000L;
   private static final Logger LOG = LoggerFactory.getLogger(AdmissionControl.class);
@@ -58,13 +64,15 @@ public final class AdmissionControl {
   private final AdaptiveRateLimit browsing;
   private final AdaptiveRateLimit quotes;
   private final AdaptiveRateLimit orders;
-  private final TokenBucket lookups;
+  private final RetryBudget lookups = new RetryBudget(LOOKUPS_MAX);
   private final Map<Long, Boolean> admittedOrders = LruMaps.map(REMEMBERED_ORDERS_MAX);
   private final ConcurrencyLimit limit = new ConcurrencyLimit();
   private final Map<String, Integer> customers = new HashMap<>();
   private int underWay;
+  private double admittedPart = 1;
   private long refused;
   private long loggedNanos;
+  private long earnedNanos;
 
   /** What a request may do. */
   enum Verdict {
@@ -77,19 +85,23 @@ public final class AdmissionControl {
   }
 
   public AdmissionControl(HostClock clock) {
-    this(clock, () -> 0);
+    this(clock, () -> 0, () -> 0);
   }
 
   /**
-   * @param lateness how long a new order would wait for its kitchen, as a part of the time that it
-   *     may wait
+   * Both waits are given as parts of the time in which a new order has to reach its kitchen.
+   *
+   * @param socketWait how long requests wait before they are read
+   * @param laterWait how long a placed order waits for its payment and its kitchen's stream
    */
-  public AdmissionControl(HostClock clock, DoubleSupplier lateness) {
-    this.lateness = lateness;
+  public AdmissionControl(HostClock clock, DoubleSupplier socketWait, DoubleSupplier laterWait) {
+    // Refused requests wait in the sockets too, and refusing more orders would not end their part
+    // of the wait. If it counted, a flood would keep lowering the rate of orders.
+    this.lateness = () -> admittedPart * socketWait.getAsDouble() + laterWait.getAsDouble();
     this.browsing = new AdaptiveRateLimit(BROWSING_LATENESS_MAX, BROWSING_BURST, clock.nanos());
     this.quotes = new AdaptiveRateLimit(QUOTE_LATENESS_MAX, CUSTOMERS_AT_ONCE, clock.nanos());
     this.orders = new AdaptiveRateLimit(ORDER_LATENESS_MAX, CUSTOMERS_AT_ONCE, clock.nanos());
-    this.lookups = new TokenBucket(LOOKUPS_MAX, 1_000_000_000 / LOOKUPS_MAX, clock.nanos());
+    this.earnedNanos = clock.nanos();
     this.clock = clock;
     this.loggedNanos = clock.nanos() - LOG_NANOS;
   }
@@ -117,13 +129,22 @@ public final class AdmissionControl {
     boolean isRetry = admittedOrders.get(id) != null;
     if (hasRoomFor(isRetry ? Priority.UNDER_WAY : Priority.ORDER, caller)) {
       admittedOrders.put(id, true);
+      lookups.earn(1);
       return count(Verdict.ADMITTED);
     }
-    if (lookups.timeUntilToken(clock.nanos()) == 0 && hasRoomFor(Priority.UNDER_WAY, caller)) {
-      lookups.take(clock.nanos());
-      return count(Verdict.LOOK_UP_ONLY);
-    }
-    return count(Verdict.REFUSED);
+    boolean mayLookUp = hasRoomFor(Priority.UNDER_WAY, caller) && payForLookup();
+    return count(mayLookUp ? Verdict.LOOK_UP_ONLY : Verdict.REFUSED);
+  }
+
+  /**
+   * In a flood, nearly every lookup finds nothing, but it costs the cluster a query. So their
+   * number follows what the cluster manages: one for ten admitted orders, and ten more a second.
+   */
+  private boolean payForLookup() {
+    long ticks = (clock.nanos() - earnedNanos) / TICK_NANOS;
+    earnedNanos += ticks * TICK_NANOS;
+    lookups.earn(ticks);
+    return lookups.spend();
   }
 
   private boolean hasRoomFor(Priority priority, String caller) {
@@ -142,6 +163,7 @@ public final class AdmissionControl {
   }
 
   private Verdict count(Verdict verdict) {
+    admittedPart += ((verdict == Verdict.ADMITTED ? 1 : 0) - admittedPart) / RECENT_REQUESTS;
     if (verdict != Verdict.REFUSED) {
       underWay++;
     }

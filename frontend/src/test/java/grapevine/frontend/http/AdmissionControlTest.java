@@ -18,7 +18,7 @@ class AdmissionControlTest {
   private final VirtualTime time = new VirtualTime();
   private double lateness;
   private long lastOrder;
-  private final AdmissionControl admission = new AdmissionControl(time, () -> lateness);
+  private final AdmissionControl admission = new AdmissionControl(time, () -> 0, () -> lateness);
 
   @Test
   void orders_that_are_under_way_have_room_beyond_the_limit() {

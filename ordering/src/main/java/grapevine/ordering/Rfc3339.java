@@ -1,7 +1,9 @@
 package grapevine.ordering;
 
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
@@ -16,6 +18,9 @@ public final class Rfc3339 {
   private static final DateTimeFormatter WITH_MILLIS =
       new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
 
+  /** What {@link #ofMillis} writes, with 0 for any digit. */
+  private static final String FORM = "0000-00-00T00:00:00.000Z";
+
   private static final int DATE_CHARS = 10;
 
   private Rfc3339() {}
@@ -28,11 +33,28 @@ public final class Rfc3339 {
   }
 
   /**
-   * Reads any time that {@link Instant#parse} reads.
+   * Reads any time that {@link Instant#parse} reads. That method makes a new parser for each text,
+   * and every order that is shown has several times, so what {@link #ofMillis} writes is read here.
    *
    * @throws DateTimeParseException this is no time, or one too far away for milliseconds
    */
   public static long toMillis(String instant) {
+    if (isAsWritten(instant)) {
+      try {
+        return LocalDateTime.of(
+                number(instant, 0, 4),
+                number(instant, 5, 7),
+                number(instant, 8, 10),
+                number(instant, 11, 13),
+                number(instant, 14, 16),
+                number(instant, 17, 19),
+                number(instant, 20, 23) * 1_000_000)
+            .toInstant(ZoneOffset.UTC)
+            .toEpochMilli();
+      } catch (DateTimeException e) {
+        // 24:00, a leap second or no time at all: Java knows the rules for them.
+      }
+    }
     try {
       return Instant.parse(instant).toEpochMilli();
     } catch (ArithmeticException e) {
@@ -51,5 +73,18 @@ public final class Rfc3339 {
       throw new DateTimeParseException("a date has " + DATE_CHARS + " characters", date, 0);
     }
     return LocalDate.parse(date);
+  }
+
+  private static boolean isAsWritten(String text) {
+    boolean isSame = text.length() == FORM.length();
+    for (int i = 0; isSame && i < FORM.length(); i++) {
+      char symbol = text.charAt(i);
+      isSame = FORM.charAt(i) == '0' ? symbol >= '0' && symbol <= '9' : symbol == FORM.charAt(i);
+    }
+    return isSame;
+  }
+
+  private static int number(String text, int from, int to) {
+    return Integer.parseInt(text, from, to, 10);
   }
 }

@@ -51,7 +51,8 @@ public final class OrdersWithUnsentEvents implements OutboxTrigger {
         Optional.ofNullable((SaveSendCursor) unsaved)
             .filter(it -> it.announcedBefore() == announced);
     List<Long> sent = cursor.map(SaveSendCursor::marks).orElse(List.of());
-    List<Webhook> webhooks = WebhookStorageSchema.in(state).reaching(order.restaurantId());
+    List<Webhook> webhooks =
+        WebhookStorageSchema.rememberedIn(state).reaching(order.restaurantId());
     List<WebhookEvent> news =
         progress.news().stream()
             .filter(event -> !sent.contains(event.mark()))

@@ -44,6 +44,12 @@ public record WebhookStorageSchema<E extends Exception>(FactSource<E> facts) {
     return new WebhookStorageSchema<CommittedState.Outdated>(state::fact);
   }
 
+  /** For jobs that read the same webhooks at each step of each order. */
+  public static WebhookStorageSchema<CommittedState.Outdated> rememberedIn(CommittedState state) {
+    return new WebhookStorageSchema<CommittedState.Outdated>(
+        new FactReader(state, false)::remembered);
+  }
+
   /** Whether an order that is placed now has to be announced. Every order asks this. */
   public static boolean isAnyFor(String restaurantId, FactReader facts)
       throws CommittedState.Outdated {

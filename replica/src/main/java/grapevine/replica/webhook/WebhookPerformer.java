@@ -103,7 +103,7 @@ public final class WebhookPerformer implements ActionPerformer {
   private PreparedRequest read(
       Action action, long admittedAtMillis, CommittedState state, long nowMillis)
       throws CommittedState.Outdated {
-    WebhookStorageSchema<CommittedState.Outdated> facts = WebhookStorageSchema.in(state);
+    WebhookStorageSchema<CommittedState.Outdated> facts = WebhookStorageSchema.rememberedIn(state);
     Optional<Webhook> webhook = facts.find(action.task().receiver());
     Webhook.State now = webhook.map(secrets::stateOf).orElse(Webhook.State.REMOVED);
     if (now != Webhook.State.ON) {

@@ -2,8 +2,10 @@ package grapevine.database;
 
 import static grapevine.database.Samples.CUSTOMER;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Query;
@@ -13,7 +15,12 @@ import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderProgress;
 import grapevine.ordering.orders.OrderProgressReader;
 import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ReadView;
+import grapevine.ordering.state.RecentRows;
+import grapevine.ordering.state.TableRowReader;
 import grapevine.protocol.CallId;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Payload;
@@ -76,6 +83,50 @@ class OrderMemoryTest {
     assertThat(ask(Viewer.guest(CUSTOMER))).as("not committed").isEqualTo(first);
     rows.commit();
     assertThat(ask(Viewer.guest(CUSTOMER)).toString()).contains("ACCEPTED");
+  }
+
+  @Test
+  void the_readers_of_an_order_share_its_account_until_the_order_changes() {
+    rows.place("a", FulfilmentType.DELIVERY, 1_000);
+    rows.commit();
+    OrderReader.Found placed = found("a");
+    assertThat(found("a").account()).isSameAs(placed.account());
+
+    rows.command("a", OrderCommandKind.ACCEPT, 2_000, null);
+    rows.commit();
+    assertThat(found("a").account().status()).isEqualTo(OrderStatus.ACCEPTED);
+
+    rows.claim("a", "a-cora");
+    rows.commit();
+    assertThat(found("a").order().courier()).isEqualTo("a-cora");
+  }
+
+  @Test
+  void only_the_accounts_of_the_orders_that_were_read_last_are_kept() {
+    for (int i = 0; i < 300; i++) {
+      rows.place("k" + i, FulfilmentType.DELIVERY, 1_000);
+    }
+    rows.commit();
+    OrderReader.Found first = found("k0");
+    for (int i = 1; i < 300; i++) {
+      found("k" + i);
+    }
+
+    assertThat(found("k0").account()).isNotSameAs(first.account());
+    assertThat(found("k0").order()).isEqualTo(first.order());
+  }
+
+  /** Each look at these tables would throw, because they are older than the view. */
+  @Test
+  void a_fact_that_was_never_written_is_not_looked_for_in_the_tables() throws Exception {
+    ReadView view =
+        new ReadView(
+            OneReplica.SEEN, OneReplica.MEMBERS, 5, 5, FeatureLevel.KNOWN, new RecentRows());
+    CommittedState state = new CommittedState(TableRowReader.NONE, view);
+
+    assertThat(state.fact("never written", Object.class)).isEmpty();
+    assertThatThrownBy(() -> state.orderAndEvents(callId("a")))
+        .isInstanceOf(CommittedState.Outdated.class);
   }
 
   @Test
@@ -192,6 +243,12 @@ class OrderMemoryTest {
     rows.commit();
 
     assertThat(ask(Viewer.guest(CUSTOMER)).toString()).contains("ACCEPTED");
+  }
+
+  private OrderReader.Found found(String key) {
+    return rows.reader()
+        .newest(state -> OrderReader.once(state).find(Samples.orderId(key)))
+        .orElseThrow();
   }
 
   private Optional<OrderProgress> live(String key) {

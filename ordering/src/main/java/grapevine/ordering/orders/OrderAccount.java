@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The {@link Account} of an order: a pure function of the order's rows and its {@link
  * MoneyJournal}. This class passes each event to {@link PostingRules}, and {@link OrderBalance}
- * adds up the result. It does not change once it is made.
+ * adds up the result. It does not change once it is made, so threads can share it.
  */
 @NullMarked
 public final class OrderAccount {

@@ -234,6 +234,20 @@ public record OrderProgress(
         placed.facts, shown, status(), events, MoneyJournal.of(stored, shown.book()), driver);
   }
 
+  /** The same without what only jobs need, and {@link #order} and {@link #account} do not read. */
+  OrderProgress withoutJobState() {
+    return new OrderProgress(
+        placed,
+        events,
+        ofEvents,
+        claim,
+        null,
+        paying,
+        OrderEventSendState.NOTHING,
+        rowsHash,
+        bytes);
+  }
+
   /** Most orders have no journal, and need no look-up. */
   boolean mayHaveJournal() {
     Payment payment = shownPaying().book();

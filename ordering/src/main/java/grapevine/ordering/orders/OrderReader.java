@@ -72,6 +72,16 @@ public record OrderReader(CommittedState committed, Durability safety) {
     }
   }
 
+  /** All that an order's account, and the order as people see it, are made of. */
+  private record OrderInputs(OrderProgress progress, Optional<MoneyJournal> journal) {
+    OrderAndAccount compute() {
+      OrderAccount account = progress.account(journal);
+      return new OrderAndAccount(progress.order(account, false, 1), account);
+    }
+  }
+
+  private record OrderAndAccount(Order order, OrderAccount account) {}
+
   /** For callers that show no durability. */
   public static OrderReader once(CommittedState state) {
     return new OrderReader(state, new Durability(state.timestamps().settled(), 1));
@@ -137,26 +147,31 @@ public record OrderReader(CommittedState committed, Durability safety) {
     if (progress == null) {
       return Optional.empty();
     }
-    String key = MoneyJournal.key(progress.placed().facts().orderId());
-    return Optional.of(
-        progress.account(
-            progress.mayHaveJournal()
-                ? committed.fact(key, MoneyJournal.class)
-                : Optional.empty()));
+    return Optional.of(progress.account(journalOf(progress)));
+  }
+
+  private Optional<MoneyJournal> journalOf(OrderProgress progress) throws CommittedState.Outdated {
+    return progress.mayHaveJournal()
+        ? committed.fact(MoneyJournal.key(progress.placed().facts().orderId()), MoneyJournal.class)
+        : Optional.empty();
   }
 
   private Optional<Found> found(Optional<OrderProgress> read, Optional<String> customerId)
       throws CommittedState.Outdated {
     // Two customers can have the same fingerprint.
-    Optional<OrderAccount> account =
-        account(read.filter(it -> isOf(it.placed().facts(), customerId)));
-    if (account.isEmpty()) {
+    OrderProgress progress = read.filter(it -> isOf(it.placed().facts(), customerId)).orElse(null);
+    if (progress == null) {
       return Optional.empty();
     }
-    OrderProgress progress = read.orElseThrow();
+    // After each change, the kitchen's screen, the customer's and every webhook ask for the order.
+    OrderAndAccount computed =
+        committed.computedFrom(
+            progress.placed().order(),
+            new OrderInputs(progress.withoutJobState(), journalOf(progress)),
+            OrderInputs::compute);
     boolean isSettled = progress.dots().stream().allMatch(safety::isSettled);
-    Order order = progress.order(account.get(), isSettled, safety.durability());
-    return Optional.of(new Found(order, progress, account.get(), progress.version()));
+    Order order = computed.order.seenAs(isSettled, safety.durability());
+    return Optional.of(new Found(order, progress, computed.account, progress.version()));
   }
 
   private static boolean isOf(PlaceOrder placed, Optional<String> customerId) {

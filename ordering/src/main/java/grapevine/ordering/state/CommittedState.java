@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -96,6 +97,18 @@ public final class CommittedState {
   public <T extends RecentOrderCache.State> Optional<T> liveOrder(CallId order, Class<T> type) {
     dependOn(IndexKeys.ofOrder(order));
     return isCaching ? view.recent().orders().find(order, view.sequence(), type) : Optional.empty();
+  }
+
+  /**
+   * An immutable value that is computed for an order. The next reader gets the same value if its
+   * inputs are equal, so the value cannot be stale.
+   *
+   * @param compute must read nothing but the inputs, and be the only function for their type
+   */
+  public <I, V> V computedFrom(CallId order, I inputs, Function<I, V> compute) {
+    return isCaching
+        ? view.recent().orders().computedFrom(order, inputs, compute)
+        : compute.apply(inputs);
   }
 
   public Optional<OperationRow> operation(CallId callId) throws Outdated {

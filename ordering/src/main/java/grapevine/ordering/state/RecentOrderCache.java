@@ -2,10 +2,13 @@ package grapevine.ordering.state;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import grapevine.common.Caches;
+import grapevine.common.LruMaps;
 import grapevine.protocol.CallId;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Caches the state of recently changed orders: all open orders that fit, and the most recently
@@ -43,8 +46,14 @@ public final class RecentOrderCache {
     }
   }
 
+  /** Several readers ask for an order within a moment of its change, and then nobody does. */
+  private static final int COMPUTED_MAX = 256;
+
+  private record Computed(Object inputs, Object value) {}
+
   private final Cache<CallId, Version> orders = Caches.ofWeight(BYTES_MAX, Version::bytes);
   private final Set<CallId> finished = new LinkedHashSet<>();
+  private final Map<CallId, Computed> computed = LruMaps.map(COMPUTED_MAX);
 
   /**
    * The order in the view that ends at this sequence number. Empty if it must be read from rows.
@@ -55,6 +64,17 @@ public final class RecentOrderCache {
       version = version.previous;
     }
     return Optional.ofNullable(version).map(Version::progress).map(type::cast);
+  }
+
+  /** See {@link CommittedState#computedFrom}. Any thread may call this. */
+  @SuppressWarnings("unchecked") // Equal inputs have the same type, and so have their values.
+  <I, V> V computedFrom(CallId order, I inputs, Function<I, V> compute) {
+    Computed last = computed.get(order);
+    if (last == null || !last.inputs.equals(inputs)) {
+      last = new Computed(inputs, compute.apply(inputs));
+      computed.put(order, last);
+    }
+    return (V) last.value;
   }
 
   /** A flood of orders that nobody answers must not slow down the writer, or displace others. */
@@ -80,10 +100,12 @@ public final class RecentOrderCache {
   void clear() {
     finished.clear();
     orders.invalidateAll();
+    computed.clear();
   }
 
   public void remove(CallId order) {
     finished.remove(order);
     orders.invalidate(order);
+    computed.remove(order);
   }
 }

@@ -439,7 +439,8 @@ paths:
       x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       security: [{session: []}]
       description: >-
-        One request searches up to 2,000 orders. If there may be more matches, `nextCursor` continues the search. A number can be that of an order, a
+        An index finds orders of any age. While it is being built, or for a text as short as two Latin letters, one request searches up to 2,000 orders.
+        If there may be more matches, `nextCursor` continues the search. A number can be that of an order, a
         receipt or a credit note. Without `from` and `to`, a long `ReceiptNumber` finds its order in one request, however old it is.
       parameters:
         - {name: q, in: query, schema: {type: string, minLength: 2, maxLength: 100}, examples: {byNumber: {value: KD471}},
@@ -3395,7 +3396,8 @@ paths:
       x-recent-password: false
       x-audit: false
       description: >-
-        Searches the number's 100 newest telephone orders, and the restaurant's 2,000 newest orders of any kind. Only this restaurant's orders count,
+        Searches the restaurant's orders of any kind and age. While the index for searches is being built, it searches only the number's 100 newest
+        telephone orders and the restaurant's 2,000 newest orders. Only this restaurant's orders count,
         and erased orders are not found. This request changes nothing; it is a POST so that the number is in no URL.
       security: [{session: []}]
       requestBody:
@@ -5314,7 +5316,8 @@ paths:
       x-roles: [OPERATOR]
       security: [{session: []}, {clusterCredential: []}]
       description: >-
-        Each page scans up to 1,000 orders of up to 200 restaurants, one restaurant at a time, newest order first. A number can be that of an
+        Each page checks up to 1,000 orders of up to 200 restaurants, one restaurant at a time, newest order first. An index passes over the orders
+        that cannot match. A number can be that of an
         order, a receipt or a credit note. A search for an order id or a long `ReceiptNumber` ignores the other parameters.
       parameters:
         - {$ref: '#/components/parameters/Said'}

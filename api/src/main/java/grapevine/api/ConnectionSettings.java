@@ -67,7 +67,8 @@ public final class ConnectionSettings {
   }
 
   /**
-   * How long to wait for one front end before the next is asked.
+   * How long to wait for one front end before the next is asked. A report, such as the takings or a
+   * statement, gets 24 times as long.
    *
    * @param newTimeout 1 ms to 5 minutes
    */

@@ -1,5 +1,6 @@
 package grapevine.database;
 
+import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RecentRows;
@@ -16,6 +17,7 @@ final class BloomFilteredOperationTable implements RowsOnDisk {
   private final OperationTable table;
   private final OperationTable reads;
   private final UnfinishedWorkIndexWriter openWork;
+  private final OrderSearchWriter search;
   private final CallIdBloomFilter calls = new CallIdBloomFilter();
   private volatile long erasedAt;
 
@@ -29,6 +31,7 @@ final class BloomFilteredOperationTable implements RowsOnDisk {
     this.reads = new OperationTable(reader, new MemberDictionary(reader));
     this.openWork = new UnfinishedWorkIndexWriter(table);
     openWork.open(state);
+    this.search = new OrderSearchWriter(table);
     calls.loadSome(table);
   }
 
@@ -72,6 +75,10 @@ final class BloomFilteredOperationTable implements RowsOnDisk {
     return openWork;
   }
 
+  OrderSearchWriter search() {
+    return search;
+  }
+
   /**
    * Writes the rows and the lists of open work in the open transaction.
    *
@@ -82,6 +89,9 @@ final class BloomFilteredOperationTable implements RowsOnDisk {
     for (OperationRow row : recent.all()) {
       if (row.isErased() || row.isRemoved()) {
         erasedAt = state.sequence();
+      }
+      if (outdatesSearchIndex(row, hasOrphans)) {
+        search.forget(row.callId());
       }
       if (row.isErased() && table.overwrite(row)) {
         continue;
@@ -94,6 +104,13 @@ final class BloomFilteredOperationTable implements RowsOnDisk {
       }
     }
     openWork.write(recent.listings(), state, hasOrphans);
+  }
+
+  /** Whether the row may replace an indexed one, or is an order whose amendments came first. */
+  private boolean outdatesSearchIndex(OperationRow row, boolean hasOrphans) {
+    OperationKind kind = row.indexEntry().kind();
+    return (kind != OperationKind.FACT && mayContain(row.callId()))
+        || (kind == OperationKind.ORDER && hasOrphans);
   }
 
   /** The sequence number after the last write that erased a row; 0 if none did. Any thread. */
@@ -120,6 +137,9 @@ final class BloomFilteredOperationTable implements RowsOnDisk {
     // The filter may have loaded the damaged call id.
     calls.add(repair.row().callId().high());
     openWork.repaired();
-    return table.repair(repair);
+    boolean isRepaired = table.repair(repair);
+    // Only now is the row found by its call id for certain.
+    search.forget(repair.row().callId());
+    return isRepaired;
   }
 }

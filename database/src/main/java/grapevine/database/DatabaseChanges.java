@@ -69,6 +69,8 @@ public final class DatabaseChanges {
   /** Apply the files in the order in which they were written, and then verify the copy. */
   public static void apply(List<Path> changes, Path copy) {
     try (SqliteConnection to = SqliteConnection.openCopy(copy)) {
+      // The changes can replace rows that the copy has indexed.
+      new OrderSearchTable(to).drop();
       for (Path file : changes) {
         try (SqliteConnection from = SqliteConnection.openReader(file)) {
           from.each(

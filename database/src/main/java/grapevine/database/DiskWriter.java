@@ -158,7 +158,8 @@ final class DiskWriter implements AutoCloseable {
     return isRepairDue()
         || !newTimestamps.equals(timestamps)
         || !newMembers.equals(members)
-        || isPurgeDue();
+        || isPurgeDue()
+        || (!tables.isBusy() && table.search().isStepRequested());
   }
 
   // A repair would have to wait for the step of a purge, and all commits with it.
@@ -302,7 +303,8 @@ final class DiskWriter implements AutoCloseable {
       return;
     }
     Optional<Runnable> purgeStep = purges.nextStep(log, timestamps.floor());
-    if (purgeStep.isPresent() || (OldDatabases.allowsLogTail(level) && isTablesDue(members))) {
+    Optional<Runnable> step = purgeStep.or(table.search()::takeStep);
+    if (step.isPresent() || (OldDatabases.allowsLogTail(level) && isTablesDue(members))) {
       log.discard(timestamps.floor());
       // Later rows must not refer to the discarded ones, whenever the batch reaches the disk.
       log.committed();
@@ -312,7 +314,7 @@ final class DiskWriter implements AutoCloseable {
       }
       tail.turn();
       value.beginWriting();
-      tables.begin(batch, purgeStep.orElse(() -> {}));
+      tables.begin(batch, step.orElse(() -> {}));
     } else if (!OldDatabases.allowsLogTail(level)) {
       connection.checkpointIfDue();
     }

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -136,6 +137,11 @@ record OperationTable(
     return lists().listed(range, limit);
   }
 
+  @Override
+  public OrderSearchTable searchIndex() {
+    return new OrderSearchTable(connection);
+  }
+
   UnfinishedWorkIndexTable lists() {
     return new UnfinishedWorkIndexTable(connection);
   }
@@ -166,10 +172,35 @@ record OperationTable(
 
   @Override
   public List<OperationRow> between(long after, long upTo, List<OperationKind> kinds) {
+    List<OperationRow> rows = new ArrayList<>();
+    eachBetween(
+        after,
+        upTo,
+        kinds,
+        rows::add,
+        damage -> {
+          throw damage;
+        });
+    return rows;
+  }
+
+  /**
+   * @param onDamage gets the damage of a row, or of what the visitor has read for it
+   */
+  void eachBetween(
+      long after,
+      long upTo,
+      List<OperationKind> kinds,
+      Consumer<OperationRow> visitor,
+      Consumer<DamagedRecordException> onDamage) {
     String sql = SELECT + "id > ? AND id <= ? AND kind IN (" + numbers(kinds) + ") ORDER BY id";
-    return connection.all(ROW, sql, after, upTo).stream()
-        .map(bytes -> decoded(bytes, row -> row.sequence() <= upTo, upTo))
-        .toList();
+    for (byte[] bytes : connection.all(ROW, sql, after, upTo)) {
+      try {
+        visitor.accept(decoded(bytes, row -> row.sequence() <= upTo, upTo));
+      } catch (DamagedRecordException e) {
+        onDamage.accept(e);
+      }
+    }
   }
 
   void insert(OperationRow row) {

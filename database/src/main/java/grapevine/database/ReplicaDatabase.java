@@ -1,5 +1,6 @@
 package grapevine.database;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.answer.QueryCaches;
 import grapevine.ordering.answer.QueryEngine;
 import grapevine.ordering.cluster.StripeMode;
@@ -277,7 +278,26 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
 
   /** Opens a scrub for one thread. Any thread. Close it before this database. */
   public RowScrubber newScrub() {
-    return new RowScrubber(file.openReader(), table.openWork()::foundDamaged);
+    return new RowScrubber(
+        file.openReader(), table.openWork()::foundDamaged, table.search()::foundDamaged);
+  }
+
+  /**
+   * Asks for one step of building the index for searches of orders, which follows the next commit.
+   * Returns false if there is nothing to index. Any thread.
+   *
+   * @param newRowsMin the newest rows wait until there are so many
+   * @param runner must run the step on the thread that calls it, and can time it
+   */
+  public boolean indexOrders(int newRowsMin, Consumer<Runnable> runner) {
+    ReadView now = view;
+    return now.level() >= FeatureLevel.ORDER_SEARCH_INDEX
+        && table.search().requestStep(now.sequence(), newRowsMin, runner);
+  }
+
+  /** The sequence number of the newest committed row. Any thread. */
+  public long committedSequence() {
+    return view.sequence();
   }
 
   /** For tests and simulations: while true, commits find the disk full. */
@@ -382,6 +402,11 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
     changed.add(row);
     restaurants.executed(row);
     onExecuted.accept(row);
+  }
+
+  /** What readers see now. Any thread. */
+  ReadView view() {
+    return view;
   }
 
   private void publish() {

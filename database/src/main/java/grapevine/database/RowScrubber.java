@@ -8,6 +8,7 @@ import grapevine.protocol.LogRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -29,6 +30,7 @@ public final class RowScrubber implements AutoCloseable {
   private final SqliteConnection connection;
   private final MemberDictionary members;
   private final Runnable onDamagedLists;
+  private final Consumer<DamagedRecordException> onDamagedSearchIndex;
   private Optional<WorkListEntry> listsDone = Optional.empty();
   private long operationsDone;
   private long logDone;
@@ -37,7 +39,11 @@ public final class RowScrubber implements AutoCloseable {
   /**
    * @param onDamagedLists called when an entry of the lists of open work is damaged
    */
-  RowScrubber(SqliteConnection connection, Runnable onDamagedLists) {
+  RowScrubber(
+      SqliteConnection connection,
+      Runnable onDamagedLists,
+      Consumer<DamagedRecordException> onDamagedSearchIndex) {
+    this.onDamagedSearchIndex = onDamagedSearchIndex;
     this.onDamagedLists = onDamagedLists;
     this.connection = connection;
     this.members = new MemberDictionary(connection);
@@ -73,6 +79,9 @@ public final class RowScrubber implements AutoCloseable {
     try {
       if (met.table().equals(UnfinishedWorkIndexTable.TABLE)) {
         onDamagedLists.run();
+      }
+      if (met.table().equals(OrderSearchTable.TABLE)) {
+        onDamagedSearchIndex.accept(met);
       }
       return isOfOperations(met) ? damagedOf(met.key()) : List.of();
     } finally {

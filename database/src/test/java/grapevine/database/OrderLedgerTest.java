@@ -215,17 +215,30 @@ class OrderLedgerTest {
       String first = BusinessDay.at(Universe.NOW, Region.byDefault().zone()).date().toString();
       int days = 3 * STEPS;
       assertThat(
-              ask(new GetTakings(RESTAURANT, OPERATOR, first, days, now))
+              askInSteps(new GetTakings(RESTAURANT, OPERATOR, first, days, now))
                   .takings()
                   .ledger()
                   .totals())
           .isEqualTo(end);
       assertThat(
-              ask(new LedgerQuery.ListLedgerEntries(
-                      RESTAURANT, OPERATOR, first, days, 100, null, now))
+              askInSteps(
+                      new LedgerQuery.ListLedgerEntries(
+                          RESTAURANT, OPERATOR, first, days, 100, null, now))
                   .page()
                   .items())
           .containsExactlyInAnyOrderElementsOf(entries());
+    }
+
+    /** Each step reads one piece, and finds the others in the cache. */
+    private <A extends Answer> A askInSteps(Query<A> report) {
+      Answer answer = new LedgerQuery.UnfinishedReport();
+      for (int step = 0; answer instanceof LedgerQuery.UnfinishedReport; step++) {
+        assertThat(step).isLessThan(100);
+        answer = ask(new LedgerQuery.ReadReportStep(report, 1));
+      }
+      A inOneStep = ask(report);
+      assertThat(answer).isEqualTo(inOneStep);
+      return inOneStep;
     }
 
     private void sell() {

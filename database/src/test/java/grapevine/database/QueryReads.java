@@ -7,6 +7,7 @@ import grapevine.ordering.answer.QueryCaches;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.OrderSearchIndex;
 import grapevine.ordering.state.ReadView;
 import grapevine.ordering.state.RecentRows;
 import grapevine.ordering.state.RowIndex;
@@ -152,6 +153,11 @@ final class QueryReads {
     public List<OperationRow> between(long after, long upTo, List<OperationKind> kinds) {
       return observe(
           List.of("between", after, upTo, kinds), state -> state.between(after, upTo, kinds));
+    }
+
+    @Override
+    public OrderSearchIndex searchIndex() {
+      return OrderSearchIndex.NONE;
     }
 
     private <T> T observe(List<?> call, Read<T> read) {

@@ -200,6 +200,12 @@ final class SampleQueries {
       all.add(
           new LedgerQuery.ListOrderShares(
               restaurant, BusinessDay.at(Universe.NOW, ZoneOffset.UTC).date().toString()));
+      all.add(
+          new LedgerQuery.ReadReportStep(
+              new GetTakings(restaurant, OPERATOR, today, 1, Universe.NOW), Integer.MAX_VALUE));
+      all.add(
+          new OrderQuery.ListSearchCandidates(
+              restaurant, OPERATOR, "ann", Long.MIN_VALUE, LIMIT, null));
       all.add(new GetMarketplaceTerms(restaurant));
       all.add(new LedgerQuery.GetCashUpTime(restaurant, Universe.NOW));
       all.add(

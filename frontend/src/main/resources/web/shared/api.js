@@ -13,6 +13,8 @@ import {words} from './words.js';
 
 const READ_MILLIS = 8_000;
 const WRITE_MILLIS = 12_000;
+/** How long one try of a report may take, for which the server may have to read all orders of many days. */
+export const REPORT_MILLIS = 120_000;
 const READ_PATIENCE_MILLIS = 20_000;
 const WRITE_PATIENCE_MILLIS = 45_000;
 const WAIT_MILLIS = 250;

@@ -2,7 +2,7 @@
 // What the views of a marketplace's statements share: the month, its chooser, and reading all restaurants. A month is written like 2027-01.
 
 import {hasDecimalComma} from '../shared/amounts.js';
-import {get, withQuery} from '../shared/api.js';
+import {get, REPORT_MILLIS, withQuery} from '../shared/api.js';
 import {button, fill, h, notice, saveAs, trying} from '../shared/dom.js';
 import {fullDate} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
@@ -10,8 +10,6 @@ import {today} from '../shared/opening.js';
 import {progress} from '../shared/router.js';
 import {dayFormat} from '../takings/periods.js';
 
-/** A restaurant's first reading after a restart can take seconds. */
-export const READ_MILLIS = 120_000;
 
 const named = dayFormat({month: 'long', year: 'numeric'});
 
@@ -54,7 +52,7 @@ export const download = (label, id, path, query, name, said) =>
       trying(said, async () => {
         fill(said);
         saveAs(
-          await get(withQuery(path, {...query, ...(hasDecimalComma && {decimalComma: true})}), {wantsFile: true, millis: READ_MILLIS}),
+          await get(withQuery(path, {...query, ...(hasDecimalComma && {decimalComma: true})}), {wantsFile: true, millis: REPORT_MILLIS}),
           `${name}.csv`,
         );
       }),
@@ -81,7 +79,7 @@ export async function readMonth(month, where, signal) {
   fill(where, progress());
   for (let cursor = null, looked = 0; ;) {
     /** @type {Api<'Statements'>} */
-    const page = await get(withQuery(`/v1/statements/${month}`, {cursor}), {signal, millis: READ_MILLIS});
+    const page = await get(withQuery(`/v1/statements/${month}`, {cursor}), {signal, millis: REPORT_MILLIS});
     restaurants.push(...page.restaurants);
     page.couriers.forEach(each => couriers.set(each.id, plus(each, couriers.get(each.id))));
     cursor = page.nextCursor;

@@ -1,7 +1,7 @@
 // @ts-check
 // One restaurant's statement for a month, in the kitchen and in the office. Each line opens its orders.
 
-import {get, withQuery} from '../shared/api.js';
+import {get, REPORT_MILLIS, withQuery} from '../shared/api.js';
 import {button, fill, h, notice, trying} from '../shared/dom.js';
 import {money} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
@@ -9,7 +9,7 @@ import {inSteps} from '../shared/paged.js';
 import {address, progress} from '../shared/router.js';
 import {shortDay} from '../takings/periods.js';
 import {amount, tableHead, tableRow} from '../takings/tables.js';
-import {download, monthChooser, monthIn, monthName, openMonthNotice, printButton, READ_MILLIS, readAt} from './month.js';
+import {download, monthChooser, monthIn, monthName, openMonthNotice, printButton, readAt} from './month.js';
 import {periodText} from './terms-text.js';
 
 /**
@@ -54,7 +54,7 @@ export async function statementView({argument: id, query, leaving}, more = null)
   const month = monthIn(query);
   const path = `/v1/restaurants/${encodeURIComponent(id)}/statements/${month}`;
   /** @type {Api<'MonthlyStatement'>} */
-  const statement = await get(path, {signal: leaving, millis: READ_MILLIS});
+  const statement = await get(path, {signal: leaving, millis: REPORT_MILLIS});
   const {shares, lateOrders} = statement;
   const orders = h('section', {class: 'panel', id: 'statement-orders', tabindex: -1, hidden: true});
   const said = h('div', {'aria-live': 'polite'});
@@ -161,7 +161,7 @@ function showOrders(where, path, line, signal) {
       heading,
       await inSteps(
         ORDERS_AT_ONCE,
-        (/** @type {string} */ cursor) => get(withQuery(`${path}/orders`, {line: line.id, cursor}), {signal, millis: READ_MILLIS}),
+        (/** @type {string} */ cursor) => get(withQuery(`${path}/orders`, {line: line.id, cursor}), {signal, millis: REPORT_MILLIS}),
         row,
         t('None._results'),
       ),

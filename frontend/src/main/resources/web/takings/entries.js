@@ -2,7 +2,7 @@
 
 import {creditNoteLink} from '../payments/refunds.js';
 import {foldedCard} from '../restaurants/kitchen-form.js';
-import {get, withQuery} from '../shared/api.js';
+import {get, REPORT_MILLIS, withQuery} from '../shared/api.js';
 import {fill, h, notice, trying} from '../shared/dom.js';
 import {money, when, word} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
@@ -37,7 +37,7 @@ const KINDS = {
 
 export const kindsLabel = kind => KINDS[kind]?.[1] ?? KINDS[kind]?.[0] ?? word(kind);
 
-const loader = (path, period, signal) => cursor => get(withQuery(`${path}/ledger`, {...period, limit: PAGE_MAX, cursor}), {signal});
+const loader = (path, period, signal) => cursor => get(withQuery(`${path}/ledger`, {...period, limit: PAGE_MAX, cursor}), {signal, millis: REPORT_MILLIS});
 
 export async function allEntries(path, period, signal) {
   const entries = [];

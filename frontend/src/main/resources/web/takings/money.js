@@ -3,7 +3,7 @@
 import {cashOwedTo} from '../payments/cash-owed.js';
 import {foldedCard} from '../restaurants/kitchen-form.js';
 import {unratedNotice} from '../restaurants/kitchen-vat.js';
-import {get, withQuery} from '../shared/api.js';
+import {get, REPORT_MILLIS, withQuery} from '../shared/api.js';
 import {fill, h, notice} from '../shared/dom.js';
 import {capital, dishName, money, TIME_ZONE_NAME} from '../shared/format.js';
 import {labelled, t} from '../shared/i18n.js';
@@ -78,13 +78,13 @@ async function inParts(path, {from, to}, leaving, show) {
   for (let start = from; plusDays(start, MONTH_DAYS) <= to; start = plusDays(start, MONTH_DAYS)) {
     const end = plusDays(start, MONTH_DAYS - 1);
     show(end);
-    await get(withQuery(`${path}/takings`, {from: start, to: end}), {signal: leaving});
+    await get(withQuery(`${path}/takings`, {from: start, to: end}), {signal: leaving, millis: REPORT_MILLIS});
   }
 }
 
 /** Returns {takings, entries}. The entries are null unless one day is shown, and empty if none of them matters. */
 async function read(path, period, signal) {
-  const takings = await get(withQuery(`${path}/takings`, period), {signal});
+  const takings = await get(withQuery(`${path}/takings`, period), {signal, millis: REPORT_MILLIS});
   if (period.from !== period.to) {
     return {takings, entries: null};
   }

@@ -59,6 +59,7 @@ import grapevine.replica.link.LocalLink;
 import grapevine.replica.link.PeerAddresses;
 import grapevine.replica.link.PeerLinks;
 import grapevine.replica.loop.EventLoop;
+import grapevine.replica.loop.OrderIndexJob;
 import grapevine.replica.loop.QueryFastPath;
 import grapevine.replica.loop.QueryReaders;
 import grapevine.replica.loop.UpdateProgressTracker;
@@ -561,6 +562,7 @@ final class ReplicaWiring {
     photos.start(scheduler);
     scheduler.pace("expiry", Duration.ZERO, expiry::look);
     scheduler.pace("resubmission", Duration.ZERO, resubmission::look);
+    scheduler.pace("order-index", OrderIndexJob.FIRST, new OrderIndexJob(database, clock)::look);
     workers.forEach(worker -> worker.start(scheduler, wakeups));
   }
 

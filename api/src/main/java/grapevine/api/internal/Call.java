@@ -2,6 +2,7 @@ package grapevine.api.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Set;
+import java.util.regex.Pattern;
 import okhttp3.HttpUrl;
 import okhttp3.RequestBody;
 
@@ -31,6 +32,11 @@ public record Call(
           "PUT /v1/password",
           "POST /v1/sessions/others",
           "PUT /v1/second-factor");
+
+  private static final Pattern REPORT =
+      Pattern.compile(
+          "/v1/(statements|restaurants/[^/]+/"
+              + "(takings|ledger|statements|cash-owed|cash-ups|hand-ins|orders/export))([/?].*)?");
 
   private Call(String method, String relative, JsonNode body, String idempotencyKey) {
     this(method, relative, body, idempotencyKey, null, null, false);
@@ -77,6 +83,11 @@ public record Call(
   /** Whether the answer has a new session, with which the caller must go on. */
   boolean replacesSession() {
     return REPLACING_THE_SESSION.contains(route());
+  }
+
+  /** Whether the server may have to read all orders of many days before it answers. */
+  boolean needsReport() {
+    return REPORT.matcher(relative).matches();
   }
 
   private String route() {

@@ -38,6 +38,9 @@ final class FrontEndConnection {
 
   private static final long CONNECT_LIMIT_MILLIS = 2_000;
 
+  /** A report may take so many times as long as another call: two minutes, by default. */
+  private static final int REPORT_TIMEOUTS = 24;
+
   /** Front ends take eight, and a stream also sends the id of its last event. */
   private static final int TOKENS_MAX = 7;
 
@@ -104,6 +107,11 @@ final class FrontEndConnection {
     return Optional.empty();
   }
 
+  private static OkHttpClient withTimeForReport(OkHttpClient client) {
+    Duration timeout = Duration.ofMillis(client.callTimeoutMillis()).multipliedBy(REPORT_TIMEOUTS);
+    return client.newBuilder().callTimeout(timeout).readTimeout(timeout).build();
+  }
+
   private boolean hasTooManyTokens() {
     return session.session().tokens().size() > TOKENS_MAX;
   }
@@ -113,7 +121,8 @@ final class FrontEndConnection {
     Session shown = session.session().withLogin(login).withTokensMax(TOKENS_MAX);
     long startNanos = System.nanoTime();
     OkHttpClient client = http.get();
-    try (Response response = client.newCall(request(frontEnd, call, shown, sends)).execute()) {
+    OkHttpClient timed = call.needsReport() ? withTimeForReport(client) : client;
+    try (Response response = timed.newCall(request(frontEnd, call, shown, sends)).execute()) {
       long millis = (System.nanoTime() - startNanos) / 1_000_000;
       verbose.accept(
           "%s %s %s -> %s in %s ms"

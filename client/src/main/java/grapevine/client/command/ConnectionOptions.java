@@ -41,7 +41,8 @@ final class ConnectionOptions {
       names = "--timeout",
       paramLabel = "SECONDS",
       defaultValue = "5",
-      description = "How long to wait for one front end (default: ${DEFAULT-VALUE}).")
+      description =
+          "How long to wait for one front end (default: ${DEFAULT-VALUE}). Reports get longer.")
   private int timeoutSeconds;
 
   @Option(

@@ -65,6 +65,15 @@ public final class FeatureLevel {
   /** Operators whose accounts are older than the records of grants get a grant too. */
   public static final int OLD_OPERATOR_GRANTS = 13;
 
+  /**
+   * Searches of orders use an index. It is not built earlier, because the previous release would
+   * not remove erased orders from it after going back.
+   */
+  public static final int ORDER_SEARCH_INDEX = 13;
+
+  /** A report can take several queries, each of which goes on where the last one stopped. */
+  public static final int REPORT_STEPS = 13;
+
   /** Sent by both ends of a link before it opens. */
   public static final String HEADER = "Grapevine-Level";
 

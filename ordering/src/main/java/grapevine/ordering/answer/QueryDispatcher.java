@@ -64,7 +64,6 @@ import grapevine.ordering.tablets.TabletQuery;
 import grapevine.ordering.tablets.TabletReader;
 import grapevine.ordering.takings.DiscrepancyReader;
 import grapevine.ordering.takings.GetReceipt;
-import grapevine.ordering.takings.GetTakings;
 import grapevine.ordering.takings.LedgerQuery;
 import grapevine.ordering.takings.ReceiptReader;
 import grapevine.ordering.takings.TakingsReader;
@@ -258,22 +257,13 @@ record QueryDispatcher(
     if (query instanceof LedgerQuery.GetCreditNotes asked) {
       return new ReceiptReader(committed, orders, restaurants).answer(asked, facts.region());
     }
-    if (query instanceof LedgerQuery.ListLedgerEntries asked) {
-      return takings.answer(asked);
-    }
-    if (query instanceof LedgerQuery.GetCashOwed asked) {
-      return takings.answer(asked);
-    }
-    if (query instanceof LedgerQuery.ListOrderShares asked) {
-      return takings.answer(asked);
-    }
     if (query instanceof GetMarketplaceTerms asked) {
       return asked.answer(committed);
     }
-    if (query instanceof LedgerQuery.PrepareCashUp asked) {
+    if (query instanceof LedgerQuery.ReadReportStep asked) {
       return takings.answer(asked);
     }
-    return takings.answer((GetTakings) query);
+    return takings.answer(query);
   }
 
   private static Answer limits(

@@ -3,9 +3,9 @@ package grapevine.ordering.office;
 import grapevine.common.Hash128;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.OperationKind;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderFinder;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderReader;
@@ -14,7 +14,6 @@ import grapevine.ordering.orders.ReceiptNumbers;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationRow;
-import grapevine.ordering.state.RowIndex;
 import grapevine.ordering.text.SearchTerm;
 import java.util.List;
 import java.util.Objects;
@@ -27,17 +26,18 @@ import java.util.Optional;
 final class OrderMatcher extends OrderScan<OperationRow> {
   private static final int ORDERS_MAX = 1_000;
 
-  private final CommittedState committed;
+  private final OrderFinder finder;
   private final OrderQueryHandler orders;
-  private final long sinceMillis;
+
   private final Optional<ReceiptNumbers.Sought> number;
   private final SearchTerm text;
 
-  OrderMatcher(CommittedState committed, OrderQueryHandler orders, OfficeQuery.SearchOrders query) {
+  OrderMatcher(CommittedState committed, OrderQueryHandler orders, OfficeQuery.SearchOrders query)
+      throws CommittedState.Outdated {
     super(ORDERS_MAX);
-    this.committed = committed;
+    this.finder = new OrderFinder(committed, query.text(), query.sinceMillis());
     this.orders = orders;
-    this.sinceMillis = query.sinceMillis();
+
     this.number = ReceiptNumbers.parse(query.text());
     this.text = new SearchTerm(query.text());
   }
@@ -47,9 +47,7 @@ final class OrderMatcher extends OrderScan<OperationRow> {
       throws CommittedState.Outdated {
     long list = IndexKeys.ofRestaurant(restaurantId);
     ListCursor from = after == null ? ListCursor.START : after;
-    return committed.newest(RowIndex.AUDIENCE, list, OperationKind.ORDER, from, limit).stream()
-        .takeWhile(row -> row.indexEntry().atMillis() >= sinceMillis)
-        .toList();
+    return finder.next(list, from, limit);
   }
 
   @Override

@@ -24,6 +24,10 @@ public record OpenOrderLists(CommittedState committed) {
   /** The most unpaid orders that one page of all orders passes over. */
   private static final int PASSED_MAX = 200;
 
+  private interface OrderRows {
+    List<OperationRow> next(long list, ListCursor after, int limit) throws CommittedState.Outdated;
+  }
+
   /** A restaurant's orders: the newest first, but of those for later the next one first. */
   public List<WorkListEntry> board(
       String restaurantId, KitchenFilter status, long atMillis, ListCursor after, int limit)
@@ -32,8 +36,15 @@ public record OpenOrderLists(CommittedState committed) {
     return switch (status) {
       case OPEN -> due(list, Long.MIN_VALUE, atMillis, after, limit);
       case LATER -> later(list, atMillis, after, limit);
-      case ALL -> all(list, after, limit);
+      case ALL -> all(list, after, limit, this::newest);
     };
+  }
+
+  /** Like {@link KitchenFilter#ALL}, but with only the candidates of a search. */
+  public List<WorkListEntry> candidates(
+      String restaurantId, OrderFinder finder, ListCursor after, int limit)
+      throws CommittedState.Outdated {
+    return all(IndexKeys.ofRestaurant(restaurantId), after, limit, finder::next);
   }
 
   /**
@@ -74,14 +85,13 @@ public record OpenOrderLists(CommittedState committed) {
    * {@link #PASSED_MAX} are listed, and their readers leave them out. So the page is shorter, but
    * its cursor is right.
    */
-  private List<WorkListEntry> all(long list, ListCursor after, int limit)
+  private List<WorkListEntry> all(long list, ListCursor after, int limit, OrderRows source)
       throws CommittedState.Outdated {
     List<WorkListEntry> listed = new ArrayList<>();
     ListCursor at = after;
     int passed = 0;
     while (true) {
-      List<OperationRow> rows =
-          committed.newest(RowIndex.AUDIENCE, list, OperationKind.ORDER, at, limit);
+      List<OperationRow> rows = source.next(list, at, limit);
       for (OperationRow row : rows) {
         at = ListCursor.at(row);
         if (passed < PASSED_MAX && OrderReader.isHidden(row, committed)) {
@@ -97,6 +107,11 @@ public record OpenOrderLists(CommittedState committed) {
         return listed;
       }
     }
+  }
+
+  private List<OperationRow> newest(long list, ListCursor after, int limit)
+      throws CommittedState.Outdated {
+    return committed.newest(RowIndex.AUDIENCE, list, OperationKind.ORDER, after, limit);
   }
 
   /** An order for now shows even if its time is ahead, because the clocks of front ends differ. */

@@ -333,6 +333,21 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
   }
 
   /**
+   * A restaurant's orders that can match a search, newest first, for its staff. The front end still
+   * has to check each of them. The text and the time are as in {@link OrderFinder}.
+   */
+  record ListSearchCandidates(
+      String restaurantId, Viewer viewer, String text, long sinceMillis, int limit, String cursor)
+      implements OrderQuery<FoundOrders> {
+    public ListSearchCandidates {
+      Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+      Bounds.present("viewer", viewer);
+      Bounds.present("text", text);
+      Bounds.page(limit, cursor);
+    }
+  }
+
+  /**
    * A restaurant's orders with a long receipt number, for its staff.
    *
    * @param idPrefix as in {@link ReceiptNumbers.Sought}

@@ -51,6 +51,9 @@ public record OrderQueryDispatcher(
     if (query instanceof OrderQuery.ListKitchenOrders list) {
       return inbox(list);
     }
+    if (query instanceof OrderQuery.ListSearchCandidates list) {
+      return candidates(list);
+    }
     if (query instanceof OrderQuery.FindOrdersByReceipt find) {
       return byReceipt(find);
     }
@@ -128,11 +131,25 @@ public record OrderQueryDispatcher(
     long now = list.atMillis() == null ? Long.MAX_VALUE : list.atMillis();
     KitchenFilter due = list.openOnly() ? KitchenFilter.OPEN : KitchenFilter.ALL;
     KitchenFilter status = Boolean.TRUE.equals(list.later()) ? KitchenFilter.LATER : due;
-    List<WorkListEntry> listed = lists.board(id, status, now, after, list.limit() + 1);
+    return kitchenPage(id, lists.board(id, status, now, after, list.limit() + 1), list.limit());
+  }
+
+  private Answer candidates(OrderQuery.ListSearchCandidates list) throws CommittedState.Outdated {
+    String id = list.restaurantId();
+    if (!facts.permits(list.viewer(), Permission.COOK, id)) {
+      return Permission.COOK.refusal();
+    }
+    ListCursor after = CursorCodec.decode(list.cursor());
+    OrderFinder finder = new OrderFinder(committed, list.text(), list.sinceMillis());
+    return kitchenPage(id, lists.candidates(id, finder, after, list.limit() + 1), list.limit());
+  }
+
+  private Answer kitchenPage(String id, List<WorkListEntry> listed, int limit)
+      throws CommittedState.Outdated {
     // Two restaurants can have the same fingerprint.
     return orders.page(
         listed,
-        list.limit(),
+        limit,
         order ->
             Optional.of(order)
                 .filter(own -> own.restaurantId().equals(id))

@@ -271,6 +271,17 @@ public final class CommittedState {
     return rows;
   }
 
+  /** It knows nothing of the rows after {@link #writtenSequence}, which can replace its rows. */
+  public OrderSearchIndex searchIndex() throws Outdated {
+    requireNotRecording();
+    return tables().searchIndex();
+  }
+
+  /** The rows after this sequence number are read from memory. */
+  public long writtenSequence() {
+    return view.written();
+  }
+
   /** Records a read of all rows under a key, for a reader that has them in memory. */
   public void dependOn(long key) {
     record(List.of(Read.all(key)));

@@ -105,6 +105,11 @@ public final class ReadCache<K, V> {
     return value;
   }
 
+  /** Frees the memory of values that nobody will ask for again. */
+  public void removeIf(Predicate<K> isUnneeded) {
+    entries.asMap().keySet().removeIf(isUnneeded);
+  }
+
   /** Replaces each value by an equivalent one. */
   public void replaceAll(UnaryOperator<V> equivalent) {
     for (CacheInvalidator.Entry<V> entry : entries.asMap().values()) {

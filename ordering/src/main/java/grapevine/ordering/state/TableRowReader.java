@@ -37,8 +37,16 @@ public interface TableRowReader {
   /** The rows of these kinds, in the sequence in which they were executed. */
   List<OperationRow> between(long after, long upTo, List<OperationKind> kinds);
 
+  /** Searches give the same orders without an index, but read more rows. */
+  OrderSearchIndex searchIndex();
+
   /** Tables without rows. */
   class None implements TableRowReader {
+    @Override
+    public OrderSearchIndex searchIndex() {
+      return OrderSearchIndex.NONE;
+    }
+
     @Override
     public long sequence() {
       return 0;

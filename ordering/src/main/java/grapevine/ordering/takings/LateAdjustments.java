@@ -106,7 +106,10 @@ public final class LateAdjustments {
 
   private List<RecordLateCash> lateCashOf(BusinessDay day) throws CommittedState.Outdated {
     if (!lateCash.containsKey(day) && cashUp(day).isPresent()) {
-      lateCash.put(day, new DayReader(committed, orders, restaurantId, day).lateCash());
+      lateCash.put(
+          day,
+          new DayReader(committed, orders, restaurantId, day, ReportProgress.inOneStep())
+              .lateCash());
     }
     return lateCash.getOrDefault(day, List.of());
   }

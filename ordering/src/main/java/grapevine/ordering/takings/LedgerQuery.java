@@ -18,6 +18,32 @@ import org.jspecify.annotations.Nullable;
 
 /** The queries about ledger entries and credit notes. */
 public sealed interface LedgerQuery<A extends Answer> extends Query<A> {
+  /** Whether the query reads all orders of some days, and so can take long. */
+  static boolean isReport(Query<?> query) {
+    return query instanceof GetTakings
+        || query instanceof ListLedgerEntries
+        || query instanceof PrepareCashUp
+        || query instanceof GetCashOwed
+        || query instanceof ListOrderShares;
+  }
+
+  /**
+   * Gets the report's own answer, or an {@link UnfinishedReport}. See {@link ReportProgress}.
+   *
+   * @param ordersMax the step begins no further piece when it has read so many orders
+   */
+  record ReadReportStep(Query<?> report, int ordersMax) implements LedgerQuery<Answer> {
+    public ReadReportStep {
+      Bounds.number("ordersMax", ordersMax, 1, Integer.MAX_VALUE);
+      if (!isReport(report)) {
+        throw new IllegalArgumentException("report is not the query of a report");
+      }
+    }
+  }
+
+  /** The replica manager keeps what it has read, so asking again gets further. */
+  record UnfinishedReport() implements Answer {}
+
   /**
    * A restaurant's entries, the oldest first. One page reads at most {@link GetTakings#DAYS_MAX}
    * days, so it can be short or empty although more entries follow.

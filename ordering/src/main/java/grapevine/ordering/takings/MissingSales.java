@@ -25,6 +25,13 @@ final class MissingSales {
     }
   }
 
+  /** Does not change the other. */
+  void add(MissingSales other) {
+    other.byDevice.forEach(
+        (device, sales) ->
+            byDevice.computeIfAbsent(device, absent -> new TreeMap<>()).putAll(sales));
+  }
+
   /** Each item names the sale after a gap. Nothing shows that a device's last sales are missing. */
   TillLog log() {
     List<TillLog.Item> items = new ArrayList<>();

@@ -59,6 +59,9 @@ public record Takings(
   /** Operators can issue any number of vouchers. */
   private static final int OFFERS_MAX = 2_000;
 
+  /** The takings of some of a day's orders. Only the whole day shows which sales are missing. */
+  record OfOrders(Takings takings, MissingSales sales) {}
+
   private static final Comparator<Dish> MOST_SOLD =
       Comparator.comparingLong(Dish::portions).reversed().thenComparing(Dish::name);
 
@@ -207,6 +210,16 @@ public record Takings(
         add(TillLog.of(order));
         missing.add(order.order().placed());
       }
+    }
+
+    /** What was added so far, as a piece of a day. Add nothing afterwards. */
+    OfOrders ofOrders() {
+      return new OfOrders(takings(), missing);
+    }
+
+    void add(OfOrders piece) {
+      add(piece.takings);
+      missing.add(piece.sales);
     }
 
     /** Call it once, after all orders of a day. */

@@ -4,6 +4,7 @@ import grapevine.common.HeapBudget;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ReadCache;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Caches the takings of past days, because a year has too many orders to read them each time. */
@@ -20,14 +21,29 @@ public final class TakingsCache {
   /** The size of a day's {@link Shares}. */
   private static final int SHARES_LINES = 4;
 
+  /** About 50,000 orders for the takings, or 10,000 for the ledger's entries. */
+  private static final int PIECES_BYTES_MAX = 16 << 20;
+
+  /** The pieces that are not needed any more when the whole day's takings are cached. */
+  private static final Set<ReportProgress.Result> FOR_TAKINGS =
+      Set.of(ReportProgress.Result.TAKINGS, ReportProgress.Result.CHANGED_ORDERS);
+
   private record Day(String restaurantId, BusinessDay date) {}
 
   private final ReadCache<Day, Takings> days = ReadCache.of(BYTES_MAX, TakingsCache::bytesOf);
+  private final ReadCache<ReportProgress.Key, ReportProgress.Piece<?>> pieces =
+      ReadCache.of(
+          PIECES_BYTES_MAX, ReportProgress.Piece::estimatedBytes, piece -> piece.orders() > 0);
   private final TakingsPrefetch ahead = new TakingsPrefetch();
 
   /** The days to read before anybody asks for them. */
   public TakingsPrefetch ahead() {
     return ahead;
+  }
+
+  /** For a query that gives up when it has read so many orders. */
+  ReportProgress progress(int ordersMax) {
+    return new ReportProgress(pieces, ordersMax);
   }
 
   /** Whether more days would soon displace others. */
@@ -54,8 +70,20 @@ public final class TakingsCache {
       CommittedState state,
       ReadCache.Reading<Takings> reading)
       throws CommittedState.Outdated {
-    return date.endMillis() + REST_MILLIS < nowMillis
-        ? days.get(new Day(restaurantId, date), state, reading)
-        : reading.read();
+    if (date.endMillis() + REST_MILLIS >= nowMillis) {
+      return reading.read();
+    }
+    return days.get(
+        new Day(restaurantId, date),
+        state,
+        () -> {
+          Takings whole = reading.read();
+          pieces.removeIf(
+              key ->
+                  FOR_TAKINGS.contains(key.result())
+                      && key.day().equals(date)
+                      && key.restaurantId().equals(restaurantId));
+          return whole;
+        });
   }
 }

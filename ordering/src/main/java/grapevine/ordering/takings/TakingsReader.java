@@ -2,6 +2,7 @@ package grapevine.ordering.takings;
 
 import grapevine.ordering.Answer;
 import grapevine.ordering.BusinessDay;
+import grapevine.ordering.Query;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Role;
@@ -19,10 +20,48 @@ import java.util.TreeMap;
 
 /** Answers the queries about a restaurant's takings and ledger entries, day by day. */
 public record TakingsReader(
-    CommittedState committed, OrderReader orders, FactReader facts, TakingsCache memory) {
+    CommittedState committed,
+    OrderReader orders,
+    FactReader facts,
+    TakingsCache memory,
+    ReportProgress progress) {
   private static final Comparator<CursorCodec.LedgerPosition> OLDEST_FIRST =
       Comparator.comparingLong(CursorCodec.LedgerPosition::atMillis)
           .thenComparing(CursorCodec.LedgerPosition::entryId);
+
+  /** Reads each report in one step. */
+  public TakingsReader(
+      CommittedState committed, OrderReader orders, FactReader facts, TakingsCache memory) {
+    this(committed, orders, facts, memory, ReportProgress.inOneStep());
+  }
+
+  public Answer answer(LedgerQuery.ReadReportStep step) throws CommittedState.Outdated {
+    try {
+      return new TakingsReader(committed, orders, facts, memory, memory.progress(step.ordersMax()))
+          .answer(step.report());
+    } catch (ReportProgress.Unfinished e) {
+      return new LedgerQuery.UnfinishedReport();
+    }
+  }
+
+  /**
+   * @param report a query that {@link LedgerQuery#isReport}
+   */
+  public Answer answer(Query<?> report) throws CommittedState.Outdated {
+    if (report instanceof LedgerQuery.ListLedgerEntries list) {
+      return answer(list);
+    }
+    if (report instanceof LedgerQuery.GetCashOwed get) {
+      return answer(get);
+    }
+    if (report instanceof LedgerQuery.ListOrderShares list) {
+      return answer(list);
+    }
+    if (report instanceof LedgerQuery.PrepareCashUp prepare) {
+      return answer(prepare);
+    }
+    return answer((GetTakings) report);
+  }
 
   public Answer answer(GetTakings get) throws CommittedState.Outdated {
     if (!facts.permits(get.viewer(), Permission.MANAGE, get.restaurantId())) {
@@ -116,8 +155,11 @@ public record TakingsReader(
   }
 
   public Answer answer(LedgerQuery.ListOrderShares list) throws CommittedState.Outdated {
-    return new LedgerQuery.FoundOrderShares(
-        new DayReader(committed, orders, list.restaurantId(), day(list.day())).shares());
+    return new LedgerQuery.FoundOrderShares(reader(list.restaurantId(), day(list.day())).shares());
+  }
+
+  private DayReader reader(String restaurantId, BusinessDay day) {
+    return new DayReader(committed, orders, restaurantId, day, progress);
   }
 
   private BusinessDay day(String date) throws CommittedState.Outdated {
@@ -131,7 +173,7 @@ public record TakingsReader(
 
   private List<LedgerEntry> entries(String restaurantId, BusinessDay day, LateAdjustments late)
       throws CommittedState.Outdated {
-    List<LedgerEntry> entries = new DayReader(committed, orders, restaurantId, day).entries();
+    List<LedgerEntry> entries = reader(restaurantId, day).entries();
     LedgerAmounts.Sum own = new LedgerAmounts.Sum();
     entries.forEach(entry -> own.add(entry.amounts(), 1));
     entries.addAll(late.entries(day, own.amounts()));
@@ -195,7 +237,6 @@ public record TakingsReader(
 
   private Takings ofDay(String restaurantId, BusinessDay day, long nowMillis)
       throws CommittedState.Outdated {
-    DayReader reader = new DayReader(committed, orders, restaurantId, day);
-    return memory.get(restaurantId, day, nowMillis, committed, reader::takings);
+    return memory.get(restaurantId, day, nowMillis, committed, reader(restaurantId, day)::takings);
   }
 }

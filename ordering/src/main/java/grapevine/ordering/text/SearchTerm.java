@@ -1,6 +1,8 @@
 package grapevine.ordering.text;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -10,7 +12,7 @@ import java.util.stream.Stream;
  */
 public final class SearchTerm {
   /** Fewer digits can be anything. */
-  private static final int PHONE_DIGITS_MIN = 4;
+  public static final int PHONE_DIGITS_MIN = 4;
 
   private static final Pattern PHONE = Pattern.compile("[\\p{Nd} ()+./\u30fc-]+");
   private static final Pattern SEPARATORS = Pattern.compile("[ ;\u3012-]");
@@ -45,9 +47,7 @@ public final class SearchTerm {
     if (phone != null && phones.stream().anyMatch(number -> digits(phone).contains(number))) {
       return true;
     }
-    if (place != null
-        && Stream.of(place.split(", ", -1))
-            .anyMatch(part -> compact(heard(part)).equals(postcode))) {
+    if (place != null && partsOf(place).anyMatch(postcode::equals)) {
       return true;
     }
     String heard = heard(text);
@@ -56,12 +56,49 @@ public final class SearchTerm {
             word -> heard.contains(word) || isHalfOf(place, word) || hasOtherForm(heard, word));
   }
 
+  /** The keys that everything has which this term {@link #matches}. */
+  public SearchKeys keys() {
+    List<SearchKeys.Word> needed = new ArrayList<>();
+    for (String word : words) {
+      List<Integer> own = SearchKeys.ofPartOfWord(word);
+      if (!own.isEmpty()) {
+        List<List<Integer>> alternatives = new ArrayList<>(List.of(own));
+        formsOf(word).map(SearchKeys::ofWholeWord).forEach(alternatives::add);
+        // A telephone number or a postcode that matches makes up for every word.
+        phones.stream().map(SearchKeys::ofPartOfPhone).forEach(alternatives::add);
+        alternatives.add(List.of(SearchKeys.ofWhole(postcode)));
+        needed.add(new SearchKeys.Word(alternatives));
+      }
+    }
+    return new SearchKeys(needed);
+  }
+
+  /**
+   * Gives the keys of something, perhaps repeatedly. The parameters are those of {@link #matches}.
+   */
+  public static void addKeysOf(String text, String phone, String place, IntConsumer keys) {
+    for (String word : heard(place == null ? text : text + " " + place).split(" ", -1)) {
+      SearchKeys.addOfWord(word, keys);
+    }
+    if (phone != null) {
+      SearchKeys.addOfPhone(digits(phone), keys);
+    }
+    if (place != null) {
+      partsOf(place).mapToInt(SearchKeys::ofWhole).forEach(keys);
+    }
+  }
+
+  private static Stream<String> partsOf(String place) {
+    return Stream.of(place.split(", ", -1)).map(part -> compact(heard(part)));
+  }
+
   /** Whole words only: "road" does not find the "rd" in "Richard". */
   private static boolean hasOtherForm(String heard, String word) {
-    return SHORTENED.stream()
-        .filter(forms -> forms.contains(word))
-        .flatMap(List::stream)
-        .anyMatch(form -> (" " + heard + " ").contains(" " + form + " "));
+    return formsOf(word).anyMatch(form -> (" " + heard + " ").contains(" " + form + " "));
+  }
+
+  private static Stream<String> formsOf(String word) {
+    return SHORTENED.stream().filter(forms -> forms.contains(word)).flatMap(List::stream);
   }
 
   /** Whole halves only: LS1 is not LS16. */

@@ -26,8 +26,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells staff what their restaurant knows about a telephone number. Nothing is stored for this: the
- * answer comes from the restaurant's orders, so erasure and retention cover it.
+ * Tells staff what their restaurant knows about a telephone number. The answer comes from the
+ * restaurant's orders, so erasure and retention cover it.
  */
 @NullMarked
 record CallerApi(ClusterEndpointWrapper calls, CallerIds callers) {
@@ -57,12 +57,14 @@ record CallerApi(ClusterEndpointWrapper calls, CallerIds callers) {
             .findFirst()
             .orElseThrow(
                 () -> ProblemCode.FIELD_INVALID.refusedAt("/phone", "phone has no digits."));
+    String sought = CallerIds.searchTextOf(request.phone, call.region());
     Matches found = new Matches(call, request.restaurantId, caller);
     return CallerPermissions.require(call, Permission.COOK, request.restaurantId)
         // An index has the number's telephone orders, however old they are.
         .thenCompose(allowed -> call.ask(new OrderQuery.ListOrders(caller, Query.MAX_LIMIT, null)))
         .thenAccept(seen -> found.add(seen.answer().page(), seen.durability()))
-        .thenCompose(done -> new PastOrders(call, request.restaurantId).read(null, found))
+        .thenCompose(
+            done -> new PastOrders(call, request.restaurantId).search(sought, null, null, found))
         .thenCompose(done -> known(call, found))
         .thenApply(known -> Reply.json(200, known));
   }
@@ -80,7 +82,7 @@ record CallerApi(ClusterEndpointWrapper calls, CallerIds callers) {
             seen -> new Known(last.get(), found.newest(true).orElse(null), seen.answer().basket()));
   }
 
-  /** Collects one number's orders. Online orders are found among the restaurant's newest. */
+  /** Collects one number's orders. A search of the restaurant's orders finds the online ones. */
   private final class Matches implements PastOrders.Reader {
     private final ApiCallContext call;
     private final String restaurantId;

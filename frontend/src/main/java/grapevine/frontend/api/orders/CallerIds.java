@@ -5,6 +5,7 @@ import grapevine.common.region.Region;
 import grapevine.common.security.GuestIdSigner;
 import grapevine.frontend.api.PhoneNumbers;
 import grapevine.ordering.orders.DeliverTo;
+import grapevine.ordering.text.SearchTerm;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -14,6 +15,22 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record CallerIds(GuestIdSigner guests) {
   private static final int NATIONAL_DIGITS = 10;
+
+  /** Earlier digits can be spelt in several ways, as in Argentina's mobile numbers. */
+  private static final int SEARCHED_DIGITS = 6;
+
+  /**
+   * Digits that every spelling of the first number contains. Empty, which matches every order, if
+   * they are too few to be searched as a telephone number.
+   */
+  static String searchTextOf(String typed, Region region) {
+    String digits = PhoneNumbers.digitsOfEach(typed, region).get(0);
+    String last = digits.substring(Math.max(0, digits.length() - NATIONAL_DIGITS));
+    String significant = last.replaceFirst("^0+", "");
+    return significant.length() < SearchTerm.PHONE_DIGITS_MIN
+        ? ""
+        : significant.substring(Math.max(0, significant.length() - SEARCHED_DIGITS));
+  }
 
   /** The id of the first number. Empty without one. */
   Optional<String> of(@Nullable DeliverTo customer, Region region) {

@@ -1,5 +1,6 @@
 package grapevine.frontend.api.orders;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.ordering.BusinessDay;
@@ -61,7 +62,7 @@ public record PastOrders(ApiCallContext call, String restaurantId) {
    * day under which it is filed: when the kitchen has to see it. The order itself does not say that
    * time, so the list is cut where the list of the day before begins.
    */
-  public CompletableFuture<Void> readSince(
+  private CompletableFuture<Void> readSince(
       BusinessDay from, @Nullable String cursor, Reader reader) {
     Set<String> earlier = new HashSet<>();
     Reader cutting =
@@ -93,17 +94,49 @@ public record PastOrders(ApiCallContext call, String restaurantId) {
   /**
    * @param cursor null for the newest orders
    */
-  public CompletableFuture<Void> read(@Nullable String cursor, Reader reader) {
-    OrderQuery.ListKitchenOrders query =
-        new OrderQuery.ListKitchenOrders(
-            restaurantId, call.viewer(), false, Query.MAX_LIMIT, cursor);
-    return call.ask(query)
+  private CompletableFuture<Void> read(@Nullable String cursor, Reader reader) {
+    return readPages(
+        at ->
+            new OrderQuery.ListKitchenOrders(
+                restaurantId, call.viewer(), false, Query.MAX_LIMIT, at),
+        cursor,
+        reader);
+  }
+
+  /**
+   * Like {@link #read}, but may pass over orders that cannot match the text. The reader still has
+   * to check each order.
+   *
+   * @param text as in {@link grapevine.ordering.orders.OrderFinder}; empty for all orders
+   * @param from as in {@link #readSince}; null for all days
+   */
+  public CompletableFuture<Void> search(
+      String text, @Nullable BusinessDay from, @Nullable String cursor, Reader reader) {
+    if (call.level() < FeatureLevel.ORDER_SEARCH_INDEX) {
+      return from == null ? read(cursor, reader) : readSince(from, cursor, reader);
+    }
+    long sinceMillis = from == null ? Long.MIN_VALUE : from.startMillis();
+    return readPages(
+        at ->
+            new OrderQuery.ListSearchCandidates(
+                restaurantId, call.viewer(), text, sinceMillis, Query.MAX_LIMIT, at),
+        cursor,
+        reader);
+  }
+
+  private interface PageQuery {
+    Query<OrderQuery.FoundOrders> after(@Nullable String cursor);
+  }
+
+  private CompletableFuture<Void> readPages(
+      PageQuery query, @Nullable String cursor, Reader reader) {
+    return call.ask(query.after(cursor))
         .thenCompose(
             seen -> {
               OrderPage page = seen.answer().page();
               boolean isWanted = reader.take(page, seen.durability());
               return isWanted && page.nextCursor() != null
-                  ? read(page.nextCursor(), reader)
+                  ? readPages(query, page.nextCursor(), reader)
                   : CompletableFuture.completedFuture(null);
             });
   }

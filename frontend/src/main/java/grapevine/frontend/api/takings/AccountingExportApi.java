@@ -108,7 +108,7 @@ public record AccountingExportApi(ClusterEndpointWrapper calls) {
       ApiCallContext call, TakingsApi.Days days, String cursor, LedgerCsv file) {
     LedgerQuery.ListLedgerEntries query =
         LedgerApi.query(call, days, LedgerQuery.ListLedgerEntries.LIMIT_MAX, cursor);
-    return call.ask(query)
+    return ReportSteps.ask(call, query)
         .thenCompose(
             seen -> {
               LedgerQuery.Page page = seen.answer().page();

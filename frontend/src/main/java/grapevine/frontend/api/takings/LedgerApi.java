@@ -105,7 +105,7 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
     String cursor = Paging.cursor(parameters);
     CallerPermissions.requireAccount(call);
     LedgerQuery.ListLedgerEntries query = query(call, days, limit, cursor);
-    return call.ask(query).thenApply(seen -> call.withCurrency(seen.answer().page()));
+    return ReportSteps.ask(call, query).thenApply(seen -> call.withCurrency(seen.answer().page()));
   }
 
   static LedgerQuery.ListLedgerEntries query(
@@ -161,7 +161,7 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
     CallerPermissions.requireAccount(call);
     LedgerQuery.GetCashOwed query =
         new LedgerQuery.GetCashOwed(restaurantId, call.viewer(), call.nowMillis(), null);
-    return call.ask(query)
+    return ReportSteps.ask(call, query)
         .thenApply(seen -> call.withCurrency(Map.of("items", seen.answer().items())));
   }
 
@@ -178,7 +178,7 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
     GetTakings month =
         new GetTakings(restaurantId, call.viewer(), from, GetTakings.DAYS_MAX, call.nowMillis());
     // The query also checks the caller's permission.
-    return call.ask(month)
+    return ReportSteps.ask(call, month)
         .thenCompose(
             seen -> {
               requireDriver(seen.answer().takings(), body.driverId());
@@ -246,7 +246,8 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
     long now = call.nowMillis();
     BusinessDay day = day(body.day(), call.today());
     String name = day.date().toString();
-    return call.ask(new LedgerQuery.PrepareCashUp(restaurantId, call.viewer(), name, now))
+    return ReportSteps.ask(
+            call, new LedgerQuery.PrepareCashUp(restaurantId, call.viewer(), name, now))
         .thenCompose(
             seen -> {
               LedgerQuery.PreparedCashUp totals = seen.answer();
@@ -285,7 +286,8 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
   private static CompletableFuture<Reply> takings(
       ApiCallContext call, String restaurantId, BusinessDay day) {
     String name = day.date().toString();
-    return call.readBack(new GetTakings(restaurantId, call.viewer(), name, 1, call.nowMillis()))
+    GetTakings query = new GetTakings(restaurantId, call.viewer(), name, 1, call.nowMillis());
+    return ApiCallContext.afterAWrite(ReportSteps.ask(call, query))
         .thenApply(
             seen ->
                 call.withCurrency(

@@ -176,7 +176,8 @@ public record StatementApi(ClusterEndpointWrapper calls, OperatorPermissions ope
       @Nullable Line line,
       int enough,
       List<MarketplaceTakings.OrderRow> found) {
-    return call.ask(
+    return ReportSteps.ask(
+            call,
             new LedgerQuery.ListOrderShares(PathIds.restaurant(call.request()), day.toString()))
         .thenCompose(
             seen -> {

@@ -125,7 +125,8 @@ record StatementReader(ApiCallContext call, TakingsApi takings, YearMonth month)
     if (sums.couriers().isEmpty()) {
       return CompletableFuture.completedFuture(List.of());
     }
-    return call.ask(
+    return ReportSteps.ask(
+            call,
             new LedgerQuery.GetCashOwed(
                 restaurantId, READER, call.nowMillis(), month.atDay(1).toString()))
         .thenApply(seen -> seen.answer().items());

@@ -6,6 +6,7 @@ import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.Paging;
 import grapevine.frontend.api.PathIds;
+import grapevine.frontend.api.PhoneNumbers;
 import grapevine.frontend.api.orders.PastOrders;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.QueryParameters;
@@ -137,8 +138,8 @@ public record TakingsApi(ClusterEndpointWrapper calls) {
               seen -> Reply.json(200, OrderResponse.of(seen.answer().page(), seen.durability())));
     }
     MatchCollector found = new MatchCollector(wanted);
-    PastOrders orders = new PastOrders(call, restaurantId);
-    return (from == null ? orders.read(start, found) : orders.readSince(from, start, found))
+    return new PastOrders(call, restaurantId)
+        .search(PhoneNumbers.national(typed, call.region()), from, start, found)
         .thenApply(done -> Reply.json(200, new OrderResponse.Page(found.items, found.next)));
   }
 
@@ -236,7 +237,7 @@ public record TakingsApi(ClusterEndpointWrapper calls) {
     GetTakings query =
         new GetTakings(
             restaurantId, viewer, days.to.plus(1 - now).date().toString(), now, calls.nowMillis());
-    return call.ask(query)
+    return ReportSteps.ask(call, query)
         .thenCompose(
             seen -> {
               Takings part = seen.answer().takings();

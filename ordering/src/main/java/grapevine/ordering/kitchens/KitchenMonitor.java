@@ -26,10 +26,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One member's watch over the kitchens. It finds the orders that wait for an absent kitchen, and
@@ -180,21 +180,14 @@ public final class KitchenMonitor {
 
   private void readWaitingOrders(CommittedState state, long nowMillis)
       throws CommittedState.Outdated {
-    Map<CallId, String> restaurants = new HashMap<>(waiting);
-    Set<String> boardsRead = new HashSet<>();
+    List<WorkListEntry> late =
+        lateIn(IndexKeys.ofUnanswered(), nowMillis - LATE_MILLIS, state, nowMillis);
+    List<WorkListEntry> fresh =
+        late.stream().filter(it -> !waiting.containsKey(it.order())).toList();
+    Map<CallId, String> restaurants = restaurantsOf(fresh, state, nowMillis);
     Map<CallId, String> stillWaiting = new LinkedHashMap<>();
-    for (WorkListEntry entry : lateIn(IndexKeys.ofUnanswered(), state, nowMillis)) {
-      String id = restaurants.get(entry.order());
-      if (id == null) {
-        id = restaurantOf(entry, state);
-        // This list names no restaurants. But the restaurant's board lists its other orders, and is
-        // much cheaper to read than they are.
-        if (id != null && boardsRead.add(id)) {
-          for (WorkListEntry other : lateIn(IndexKeys.ofRestaurant(id), state, nowMillis)) {
-            restaurants.put(other.order(), id);
-          }
-        }
-      }
+    for (WorkListEntry entry : late) {
+      String id = waiting.getOrDefault(entry.order(), restaurants.get(entry.order()));
       if (id != null) {
         stillWaiting.put(entry.order(), id);
         lateAtMillis.put(id, nowMillis);
@@ -205,20 +198,42 @@ public final class KitchenMonitor {
     lateAtMillis.values().removeIf(at -> nowMillis - at > LATE_MILLIS);
   }
 
-  /** The entries of a list that have waited long enough for an alert, the newest first. */
-  private static List<WorkListEntry> lateIn(long list, CommittedState state, long nowMillis)
+  /**
+   * The list of unanswered orders names no restaurants. So this reads one order, and then its
+   * restaurant's board, which lists the others and is much cheaper to read than they are.
+   *
+   * @param orders the newest first
+   * @return lacks the orders that this release cannot read
+   */
+  private static Map<CallId, String> restaurantsOf(
+      List<WorkListEntry> orders, CommittedState state, long nowMillis)
       throws CommittedState.Outdated {
-    ListCursor newest = ListCursor.endOf(nowMillis - ALERT_MILLIS);
-    return state.listed(new WorkListRange(list, newest, nowMillis - LATE_MILLIS, true), ORDERS_MAX);
+    Map<CallId, String> restaurants = new HashMap<>();
+    Set<String> boardsRead = new HashSet<>();
+    for (WorkListEntry entry : orders) {
+      Optional<OrderReader.Found> found =
+          restaurants.containsKey(entry.order())
+              ? Optional.empty()
+              : OrderReader.once(state).find(entry.orderId());
+      if (found.isPresent()) {
+        String id = found.get().placed().restaurantId();
+        restaurants.put(entry.order(), id);
+        if (boardsRead.add(id)) {
+          long oldestMillis = orders.get(orders.size() - 1).atMillis();
+          lateIn(IndexKeys.ofRestaurant(id), oldestMillis, state, nowMillis)
+              .forEach(other -> restaurants.put(other.order(), id));
+        }
+      }
+    }
+    return restaurants;
   }
 
-  /** Null if this release cannot read the order. */
-  private static @Nullable String restaurantOf(WorkListEntry order, CommittedState state)
+  /** The entries of a list that have waited long enough for an alert, the newest first. */
+  private static List<WorkListEntry> lateIn(
+      long list, long oldestMillis, CommittedState state, long nowMillis)
       throws CommittedState.Outdated {
-    return OrderReader.once(state)
-        .find(order.orderId())
-        .map(found -> found.placed().restaurantId())
-        .orElse(null);
+    ListCursor newest = ListCursor.endOf(nowMillis - ALERT_MILLIS);
+    return state.listed(new WorkListRange(list, newest, oldestMillis, true), ORDERS_MAX);
   }
 
   private List<Alert> alerts(List<MemberId> heard, long nowMillis) {

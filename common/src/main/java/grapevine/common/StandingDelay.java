@@ -27,6 +27,14 @@ public final class StandingDelay {
     return isRecent(nowNanos) ? standingNanos : 0;
   }
 
+  /**
+   * The same while a piece of work is running. Half of its time so far counts, as if it were two
+   * pieces. Otherwise work that has become very slow would be noticed only after it ended twice.
+   */
+  public synchronized long nanosDuring(long beganNanos, long nowNanos) {
+    return Math.max(nanos(nowNanos), (nowNanos - beganNanos) / 2);
+  }
+
   /** The next piece of work may be running, and may take as long as the last. */
   private boolean isRecent(long nowNanos) {
     return nowNanos - endedNanos < EXPIRY_NANOS + lastNanos;

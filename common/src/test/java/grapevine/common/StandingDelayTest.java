@@ -29,6 +29,15 @@ class StandingDelayTest {
   }
 
   @Test
+  void work_that_is_still_running_counts_with_half_of_its_time() {
+    work(400);
+    work(400);
+
+    assertThat(delay.nanosDuring(nowNanos, nowNanos + 600 * MILLI)).isEqualTo(400 * MILLI);
+    assertThat(delay.nanosDuring(nowNanos, nowNanos + 3_000 * MILLI)).isEqualTo(1_500 * MILLI);
+  }
+
+  @Test
   void it_ends_when_the_work_does_and_a_rest_separates_two_long_durations() {
     work(400);
     work(400);

@@ -32,7 +32,7 @@ final class TimedConnector extends ServerConnector {
     long nowNanos = System.nanoTime();
     long longest = 0;
     for (TimedSelector selector : getSelectorManager().getBeans(TimedSelector.class)) {
-      longest = Math.max(longest, selector.turns.nanos(nowNanos));
+      longest = Math.max(longest, selector.waitNanos(nowNanos));
     }
     return longest;
   }
@@ -50,7 +50,8 @@ final class TimedConnector extends ServerConnector {
 
   private static final class TimedSelector extends ManagedSelector {
     private final StandingDelay turns = new StandingDelay();
-    private long selectedNanos = System.nanoTime();
+    private volatile long selectedNanos = System.nanoTime();
+    private volatile boolean isInTurn;
 
     TimedSelector(SelectorManager manager, int id) {
       super(manager, id);
@@ -58,10 +59,16 @@ final class TimedConnector extends ServerConnector {
 
     @Override
     protected int select(Selector selector) throws IOException {
+      isInTurn = false;
       turns.record(selectedNanos, System.nanoTime());
       int ready = super.select(selector);
       selectedNanos = System.nanoTime();
+      isInTurn = true;
       return ready;
+    }
+
+    long waitNanos(long nowNanos) {
+      return isInTurn ? turns.nanosDuring(selectedNanos, nowNanos) : turns.nanos(nowNanos);
     }
   }
 }

@@ -26,10 +26,10 @@ class FloodOfOrdersTest {
   private static final int CLUSTER_ORDERS_A_SECOND = 160;
   private static final int CLUSTER_MICROS_OF_ORDER = 1_000_000 / CLUSTER_ORDERS_A_SECOND;
   private static final int CLUSTER_MICROS_OF_LOOKUP = CLUSTER_MICROS_OF_ORDER / 2;
-  private static final int FRONT_END_MICROS_OF_CALL = 3_000;
+  private static final long CALLER_TIMEOUT_NANOS = 5_000_000_000L;
   private static final int STEP_MICROS = 100;
 
-  private record Call(long admittedNanos, boolean isLookup) {
+  private record Call(long sentNanos, long admittedNanos, boolean isLookup) {
     int clusterMicros() {
       return isLookup ? CLUSTER_MICROS_OF_LOOKUP : CLUSTER_MICROS_OF_ORDER;
     }
@@ -38,23 +38,25 @@ class FloodOfOrdersTest {
   private final VirtualTime time = new VirtualTime();
   private final StandingDelay turns = new StandingDelay();
   private final AdmissionControl admission =
-      new AdmissionControl(time, () -> turns.nanos(time.nanos()) / 1e9, () -> 0);
+      new AdmissionControl(time, () -> socketWaitNanos() / 1e9, () -> 0);
+  // When each waiting request was sent.
+  private final Queue<Long> inSockets = new ArrayDeque<>();
   private final Queue<Call> inCluster = new ArrayDeque<>();
   private int connections = 1_000;
   private int microsOfRefusal;
-  private int frontEndSlowdown = 1;
-  private int inSockets;
+  private int microsOfCall = 3_000;
   private int leftInTurn;
   private long turnBeganNanos;
   private long frontEndBusyMicros;
   private long clusterWorkedMicros;
   private long lastOrder;
   private int placed;
+  private int placedTooLate;
   private int refused;
 
   @Test
   void lookups_for_refused_orders_do_not_take_the_cluster_from_admitted_ones() {
-    frontEndSlowdown = 0;
+    microsOfCall = 0;
     offer(150, 15);
 
     assertThat(offer(1_600, 15)).isGreaterThan(0.8 * CLUSTER_ORDERS_A_SECOND);
@@ -75,16 +77,27 @@ class FloodOfOrdersTest {
 
   @Test
   void a_front_end_that_is_slow_with_admitted_orders_refuses_some_until_its_sockets_are_in_time() {
-    frontEndSlowdown = 4;
+    microsOfCall = 12_000;
     offer(150, 60);
 
     assertThat(refused).isPositive();
-    assertThat(inSockets + leftInTurn).isLessThan(2 * 150);
+    assertThat(inSockets).hasSizeLessThan(2 * 150);
+  }
+
+  @Test
+  void a_slow_front_end_places_hardly_any_order_whose_caller_has_given_up() {
+    microsOfCall = 7_000;
+    microsOfRefusal = 800;
+    offer(120, 15);
+    offer(0, 4);
+
+    assertThat(offer(1_400, 15)).isGreaterThan(0.6 * 1_000_000 / microsOfCall);
+    assertThat(placedTooLate).isLessThan(placed / 100);
   }
 
   @Test
   void a_takeaways_orders_are_not_refused_by_a_front_end_that_is_a_hundred_times_slower() {
-    frontEndSlowdown = 100;
+    microsOfCall = 300_000;
     offer(3, 60);
 
     assertThat(placed).isGreaterThan(170);
@@ -97,13 +110,17 @@ class FloodOfOrdersTest {
     for (long micros = 0; micros < seconds * 1_000_000L; micros += STEP_MICROS) {
       time.advance(Duration.ofNanos(STEP_MICROS * 1_000));
       boolean isDue = micros * perSecond % 1_000_000 < (long) STEP_MICROS * perSecond;
-      if (isDue && inSockets + leftInTurn + inCluster.size() < connections) {
-        inSockets++;
+      if (isDue && inSockets.size() + inCluster.size() < connections) {
+        inSockets.add(time.nanos());
       }
       stepFrontEnd();
       stepCluster();
     }
     return (double) (placed - placedBefore) / seconds;
+  }
+
+  private long socketWaitNanos() {
+    return turns.nanosDuring(turnBeganNanos, time.nanos());
   }
 
   /** As in {@link TimedConnector}, a turn reads all requests that were waiting when it began. */
@@ -115,23 +132,22 @@ class FloodOfOrdersTest {
     if (leftInTurn == 0) {
       turns.record(turnBeganNanos, time.nanos());
       turnBeganNanos = time.nanos();
-      leftInTurn = inSockets;
-      inSockets = 0;
+      leftInTurn = inSockets.size();
     }
     if (leftInTurn > 0) {
       leftInTurn--;
-      read();
+      read(inSockets.remove());
     }
   }
 
-  private void read() {
+  private void read(long sentNanos) {
     Verdict verdict = admission.enterOrder(++lastOrder, "");
     refused += verdict == Verdict.ADMITTED ? 0 : 1;
     if (verdict == Verdict.REFUSED) {
       frontEndBusyMicros = microsOfRefusal;
     } else {
-      frontEndBusyMicros = (long) frontEndSlowdown * FRONT_END_MICROS_OF_CALL;
-      inCluster.add(new Call(time.nanos(), verdict == Verdict.LOOK_UP_ONLY));
+      frontEndBusyMicros = microsOfCall;
+      inCluster.add(new Call(sentNanos, time.nanos(), verdict == Verdict.LOOK_UP_ONLY));
     }
   }
 
@@ -145,7 +161,10 @@ class FloodOfOrdersTest {
       clusterWorkedMicros -= first.clusterMicros();
       inCluster.remove();
       admission.leave(first.admittedNanos, first.isLookup ? null : CREATED);
-      placed += first.isLookup ? 0 : 1;
+      if (!first.isLookup) {
+        placed++;
+        placedTooLate += time.nanos() - first.sentNanos > CALLER_TIMEOUT_NANOS ? 1 : 0;
+      }
     }
   }
 }

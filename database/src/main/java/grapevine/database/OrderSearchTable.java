@@ -12,16 +12,19 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Stores the {@link OrderSearchIndex}. An order has about 70 keys, and a row for each would cost
- * more than the order itself. So a segment has a fixed number of large rows, its parts. One part
- * lists the places of the entries. Each of the others is a bucket of keys, with one integer for
- * each key of each entry. Looking up a key reads one bucket.
+ * more than the order itself. So a segment has a few hundred large rows, its parts. The first parts
+ * are buckets of keys, with one integer for each key of each entry, and looking up a key reads one
+ * bucket. The other parts list the places of the entries.
  *
  * <p>The index is derived from the rows of operations, so it needs no schema version.
  */
@@ -33,8 +36,11 @@ record OrderSearchTable(SqliteConnection connection) implements OrderSearchIndex
   private static final int BUCKET_BITS = SearchKeys.KEY_BITS + SEGMENT_BITS - Integer.SIZE;
 
   private static final int BUCKETS = 1 << BUCKET_BITS;
-  private static final int PLACES_PART = BUCKETS;
-  private static final int PARTS = BUCKETS + 1;
+
+  /** So many places fit into one page of the file. */
+  private static final int PLACES_PER_PART = 128;
+
+  private static final int PARTS = BUCKETS + (1 << SEGMENT_BITS) / PLACES_PER_PART;
   private static final int PLACE_BYTES = 3 * Long.BYTES;
   private static final int ENTRY_MASK = (1 << SEGMENT_BITS) - 1;
 
@@ -43,8 +49,8 @@ record OrderSearchTable(SqliteConnection connection) implements OrderSearchIndex
     connection.update(
         """
         CREATE TABLE IF NOT EXISTS order_search (
-          segment INTEGER PRIMARY KEY, last_row INTEGER NOT NULL, oldest_millis INTEGER NOT NULL,
-          newest_millis INTEGER NOT NULL, crc INTEGER NOT NULL)
+          segment INTEGER PRIMARY KEY, last_row INTEGER NOT NULL, entries INTEGER NOT NULL,
+          oldest_millis INTEGER NOT NULL, newest_millis INTEGER NOT NULL, crc INTEGER NOT NULL)
         """);
     connection.update(
         """
@@ -57,7 +63,8 @@ record OrderSearchTable(SqliteConnection connection) implements OrderSearchIndex
   public List<Segment> segments() {
     return connection.all(
         OrderSearchTable::verified,
-        "SELECT segment, last_row, oldest_millis, newest_millis, crc FROM order_search ORDER BY segment");
+        "SELECT segment, last_row, entries, oldest_millis, newest_millis, crc FROM order_search"
+            + " ORDER BY segment");
   }
 
   @Override
@@ -77,10 +84,11 @@ record OrderSearchTable(SqliteConnection connection) implements OrderSearchIndex
 
   @Override
   public List<ListCursor> placesOf(Segment segment, BitSet entries) {
-    ByteBuffer places = ByteBuffer.wrap(part(segment.number(), PLACES_PART));
+    Map<Integer, byte[]> parts = new HashMap<>();
     List<ListCursor> found = new ArrayList<>();
     for (int entry : entries.stream().toArray()) {
-      places.position(entry * PLACE_BYTES);
+      byte[] part = parts.computeIfAbsent(placesPart(entry), it -> part(segment.number(), it));
+      ByteBuffer places = ByteBuffer.wrap(part).position(entry % PLACES_PER_PART * PLACE_BYTES);
       found.add(new ListCursor(places.getLong(), new CallId(places.getLong(), places.getLong())));
     }
     return found;
@@ -92,33 +100,18 @@ record OrderSearchTable(SqliteConnection connection) implements OrderSearchIndex
    * @param lastRow the sequence number of the last of these rows
    */
   void append(Segment segment, long lastRow, List<OrderSearchEntry> entries) {
-    long number = segment.number();
-    boolean isNew = segment.equals(Segment.empty(number));
-    byte[] oldPlaces = isNew ? new byte[0] : part(number, PLACES_PART);
-    ByteBuffer places = ByteBuffer.allocate(oldPlaces.length + entries.size() * PLACE_BYTES);
-    places.put(oldPlaces);
-    List<IntStream.Builder> buckets = Stream.generate(IntStream::builder).limit(BUCKETS).toList();
-    long oldestMillis = segment.oldestMillis();
-    long newestMillis = segment.newestMillis();
-    for (OrderSearchEntry entry : entries) {
-      int entryNumber = places.position() / PLACE_BYTES;
-      entry.eachKey(key -> buckets.get(key % BUCKETS).add(posting(key, entryNumber)));
-      ListCursor place = entry.place();
-      places.putLong(place.atMillis()).putLong(place.callId().high()).putLong(place.callId().low());
-      oldestMillis = Math.min(oldestMillis, place.atMillis());
-      newestMillis = Math.max(newestMillis, place.atMillis());
-    }
-    for (int bucket = 0; bucket < BUCKETS; bucket++) {
-      int[] added = buckets.get(bucket).build().toArray();
-      if (isNew || added.length > 0) {
-        byte[] old = isNew ? new byte[0] : part(number, bucket);
-        ByteBuffer postings = ByteBuffer.allocate(old.length + added.length * Integer.BYTES);
-        postings.put(old).asIntBuffer().put(added);
-        putPart(number, bucket, postings.array());
-      }
-    }
-    putPart(number, PLACES_PART, places.array());
-    put(new Segment(number, lastRow, oldestMillis, newestMillis));
+    appendKeys(segment, entries);
+    List<ListCursor> places = entries.stream().map(OrderSearchEntry::place).toList();
+    appendPlaces(segment, places);
+    LongSummaryStatistics times =
+        places.stream().mapToLong(ListCursor::atMillis).summaryStatistics();
+    put(
+        new Segment(
+            segment.number(),
+            lastRow,
+            segment.entries() + entries.size(),
+            Math.min(segment.oldestMillis(), times.getMin()),
+            Math.max(segment.newestMillis(), times.getMax())));
   }
 
   /** The numbers of the segments with a row of this order or event, or an event of this order. */
@@ -157,6 +150,46 @@ record OrderSearchTable(SqliteConnection connection) implements OrderSearchIndex
     connection.update("DROP TABLE IF EXISTS order_search_part");
   }
 
+  /** A new segment gets its empty buckets too, so that a missing one shows damage. */
+  private void appendKeys(Segment segment, List<OrderSearchEntry> entries) {
+    List<IntStream.Builder> buckets = Stream.generate(IntStream::builder).limit(BUCKETS).toList();
+    for (int i = 0; i < entries.size(); i++) {
+      int entry = segment.entries() + i;
+      entries.get(i).eachKey(key -> buckets.get(key % BUCKETS).add(posting(key, entry)));
+    }
+    boolean isNew = segment.equals(Segment.empty(segment.number()));
+    for (int bucket = 0; bucket < BUCKETS; bucket++) {
+      int[] added = buckets.get(bucket).build().toArray();
+      if (isNew || added.length > 0) {
+        byte[] old = isNew ? new byte[0] : part(segment.number(), bucket);
+        ByteBuffer postings = ByteBuffer.allocate(old.length + added.length * Integer.BYTES);
+        postings.put(old).asIntBuffer().put(added);
+        putPart(segment.number(), bucket, postings.array());
+      }
+    }
+  }
+
+  private void appendPlaces(Segment segment, List<ListCursor> places) {
+    for (int done = 0; done < places.size(); ) {
+      int entry = segment.entries() + done;
+      int kept = entry % PLACES_PER_PART;
+      int added = Math.min(PLACES_PER_PART - kept, places.size() - done);
+      ByteBuffer part = ByteBuffer.allocate((kept + added) * PLACE_BYTES);
+      if (kept > 0) {
+        part.put(part(segment.number(), placesPart(entry)));
+      }
+      for (ListCursor place : places.subList(done, done + added)) {
+        part.putLong(place.atMillis()).putLong(place.callId().high()).putLong(place.callId().low());
+      }
+      putPart(segment.number(), placesPart(entry), part.array());
+      done += added;
+    }
+  }
+
+  private static int placesPart(int entry) {
+    return BUCKETS + entry / PLACES_PER_PART;
+  }
+
   private static int posting(int key, int entry) {
     return (key >>> BUCKET_BITS) << SEGMENT_BITS | entry;
   }
@@ -192,17 +225,19 @@ record OrderSearchTable(SqliteConnection connection) implements OrderSearchIndex
 
   private void put(Segment segment) {
     connection.update(
-        "INSERT OR REPLACE INTO order_search VALUES (?, ?, ?, ?, ?)",
+        "INSERT OR REPLACE INTO order_search VALUES (?, ?, ?, ?, ?, ?)",
         segment.number(),
         segment.lastRow(),
+        (long) segment.entries(),
         segment.oldestMillis(),
         segment.newestMillis(),
         checksum(segment).value());
   }
 
   private static Segment verified(ResultSet row) throws SQLException {
-    Segment segment = new Segment(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4));
-    checksum(segment).verify(row.getLong(5), TABLE, segment.number());
+    Segment segment =
+        new Segment(row.getLong(1), row.getLong(2), row.getInt(3), row.getLong(4), row.getLong(5));
+    checksum(segment).verify(row.getLong(6), TABLE, segment.number());
     return segment;
   }
 
@@ -210,6 +245,7 @@ record OrderSearchTable(SqliteConnection connection) implements OrderSearchIndex
     return new RowChecksum()
         .add(segment.number())
         .add(segment.lastRow())
+        .add(segment.entries())
         .add(segment.oldestMillis())
         .add(segment.newestMillis());
   }

@@ -19,12 +19,13 @@ public interface OrderSearchIndex {
 
   /**
    * @param lastRow the sequence number up to which its rows are indexed
+   * @param entries how many it has
    * @param oldestMillis the earliest time under which one of its orders is filed
    * @param newestMillis the latest one
    */
-  record Segment(long number, long lastRow, long oldestMillis, long newestMillis) {
+  record Segment(long number, long lastRow, int entries, long oldestMillis, long newestMillis) {
     public static Segment empty(long number) {
-      return new Segment(number, rowsBefore(number), Long.MAX_VALUE, Long.MIN_VALUE);
+      return new Segment(number, rowsBefore(number), 0, Long.MAX_VALUE, Long.MIN_VALUE);
     }
 
     /** The sequence number of the last row that belongs to an earlier segment. */

@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -23,6 +24,9 @@ public record SearchKeys(List<Word> words) {
 
   private static final int TEXT_PIECE_CHARS = 3;
   private static final int PHONE_PIECE_DIGITS = SearchTerm.PHONE_DIGITS_MIN;
+
+  /** In a text, it gets the keys of a telephone number, so that one look-up serves for both. */
+  private static final Pattern LONG_NUMBER = Pattern.compile("[0-9]{" + PHONE_PIECE_DIGITS + ",}");
 
   /** Keeps equal pieces of different fields apart. */
   private enum Field {
@@ -71,6 +75,9 @@ public record SearchKeys(List<Word> words) {
       }
     }
     addPieces(Field.TEXT, word, TEXT_PIECE_CHARS, keys);
+    if (word.length() >= PHONE_PIECE_DIGITS) {
+      LONG_NUMBER.matcher(word).results().forEach(number -> addOfPhone(number.group(), keys));
+    }
   }
 
   static void addOfPhone(String digits, IntConsumer keys) {
@@ -79,6 +86,9 @@ public record SearchKeys(List<Word> words) {
 
   /** The keys of each text that contains this. Empty if it is too short to have any. */
   static List<Integer> ofPartOfWord(String part) {
+    if (LONG_NUMBER.matcher(part).matches()) {
+      return ofPartOfPhone(part);
+    }
     List<Integer> keys = new ArrayList<>();
     if (part.length() == 2 && isRarePair(part, 0)) {
       keys.add(key(Field.TEXT, part, 0, 2));

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 @NullMarked
 final class OrderSearchWriter {
-  static final int STEP_ROWS = 4_096;
+  private static final int STEP_ROWS = 1_024;
 
   private static final Logger LOG = LoggerFactory.getLogger(OrderSearchWriter.class);
 

@@ -49,7 +49,7 @@ class OrderSearchIndexTest {
   private static final Viewer OPERATOR = new Viewer("a-boss", "a-boss", Role.OPERATOR);
   private static final DeliverTo ZOE = new DeliverTo("Zoe", "9 Quay", null, "+44 191 334 2000");
   private static final int RECENT_MAX = TableWriteSchedule.RECENT_MAX;
-  private static final int STEPS_MAX = 20;
+  private static final int STEPS_MAX = 40;
 
   @TempDir Path directory;
   private ErasingDatabase member;

@@ -32,7 +32,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class OrderFinder {
   /** With more, reading them all could take longer than a query may. */
-  static final int UNINDEXED_ROWS_MAX = 8_192;
+  private static final int UNINDEXED_ROWS_MAX = 8_192;
 
   private final CommittedState committed;
   private final long sinceMillis;

@@ -9,8 +9,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Decides when the database builds the index for searches of orders. While updates arrive, the
- * index gets a fiftieth of the time, and new rows are indexed in large batches. Otherwise it gets a
- * quarter, and leaves few rows for searches to read one by one. Used by one thread.
+ * index gets half a percent of the time, and new rows are indexed in large batches. Otherwise it
+ * gets a quarter, and leaves few rows for searches to read one by one. Used by one thread.
  */
 @NullMarked
 public final class OrderIndexJob {
@@ -18,7 +18,7 @@ public final class OrderIndexJob {
   public static final Duration FIRST = Duration.ofSeconds(2);
 
   private static final int BUSY_ROWS_PER_SECOND = 20;
-  private static final Pace BUSY = new Pace(50, 2_048);
+  private static final Pace BUSY = new Pace(200, 2_048);
   private static final Pace QUIET = new Pace(4, 64);
   private static final Duration PAUSE_WITH_WORK = Duration.ofMillis(250);
   private static final Duration PAUSE_WITHOUT_WORK = Duration.ofSeconds(2);

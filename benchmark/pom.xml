@@ -10,6 +10,7 @@
     <dependency><groupId>grapevine</groupId><artifactId>protocol</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>common</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>ordering</artifactId></dependency>
+    <dependency><groupId>grapevine</groupId><artifactId>database</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>frontend</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>standin</artifactId></dependency>
     <dependency><groupId>com.squareup.okhttp3</groupId><artifactId>okhttp-jvm</artifactId></dependency>

@@ -4,6 +4,7 @@ import grapevine.benchmark.http.FrontEndAddress;
 import grapevine.benchmark.load.LoadGenerator;
 import grapevine.benchmark.load.LoadSettings;
 import grapevine.benchmark.load.StepResult;
+import grapevine.benchmark.micro.LookupsCommand;
 import grapevine.benchmark.micro.MicroCommand;
 import grapevine.benchmark.report.LatencyPlot;
 import grapevine.benchmark.report.RunResult;
@@ -59,7 +60,7 @@ import picocli.CommandLine.Spec;
       "",
       "Exit codes: 0 measured, 1 no request succeeded, 2 wrong arguments, 3 cluster not ready."
     },
-    subcommands = {MicroCommand.class, GenerateCityCommand.class})
+    subcommands = {MicroCommand.class, LookupsCommand.class, GenerateCityCommand.class})
 public final class BenchMain implements Callable<Integer> {
   // The exit codes. Scripts rely on the numbers.
   private static final int MEASURED = 0;

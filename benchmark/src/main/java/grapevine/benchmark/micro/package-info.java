@@ -1,2 +1,2 @@
-/** JMH benchmarks of the parts that every call passes through. */
+/** Benchmarks of single parts of the program, in one process. Most use JMH. */
 package grapevine.benchmark.micro;

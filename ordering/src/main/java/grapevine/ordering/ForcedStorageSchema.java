@@ -39,8 +39,9 @@ public final class ForcedStorageSchema {
   }
 
   public static Optional<String> orderOf(String kind, String key) {
-    String prefix = key(kind, "");
-    return key.startsWith(prefix) ? Optional.of(key.substring(prefix.length())) : Optional.empty();
+    return key.startsWith(kind) && key.startsWith("/", kind.length())
+        ? Optional.of(key.substring(kind.length() + 1))
+        : Optional.empty();
   }
 
   public static String decisionKey(CallId callId) {
@@ -57,7 +58,7 @@ public final class ForcedStorageSchema {
   }
 
   /** The feature level that the cluster has agreed on (R26). */
-  public record LevelFact(int level) {
+  public record LevelFact(int level) implements ImmutableFact {
     public static final LevelFact NONE = new LevelFact(FeatureLevel.NONE);
   }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.FactSource;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.ForcedStorageSchema;
+import grapevine.ordering.ImmutableFact;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -25,7 +26,7 @@ public final class AccountStorageSchema {
    *
    * @param accountId null if the restaurant has no owner any more
    */
-  public record OwnerFact(String accountId) {}
+  public record OwnerFact(String accountId) implements ImmutableFact {}
 
   /** An account: the fields of {@link Account} without the id. */
   public record AccountFact(
@@ -35,7 +36,8 @@ public final class AccountStorageSchema {
       String customerId,
       long createdAtMillis,
       boolean deleted,
-      @JsonInclude(JsonInclude.Include.NON_NULL) AccountGrants standing) {
+      @JsonInclude(JsonInclude.Include.NON_NULL) AccountGrants standing)
+      implements ImmutableFact {
     public Account toAccount(String id) {
       return new Account(
           id, name, role, passwordHash, customerId, createdAtMillis, deleted, standing);

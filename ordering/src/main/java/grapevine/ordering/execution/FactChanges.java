@@ -1,6 +1,8 @@
 package grapevine.ordering.execution;
 
 import grapevine.ordering.ForcedState;
+import grapevine.ordering.state.Fact;
+import grapevine.ordering.state.OperationRow;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -11,17 +13,24 @@ import java.util.function.Function;
  * the changes that it has made so far.
  */
 final class FactChanges implements ForcedState {
-  private final Function<String, Optional<byte[]>> before;
+  private final Function<String, Optional<OperationRow>> before;
   private final Map<String, byte[]> changed = new LinkedHashMap<>();
 
-  FactChanges(Function<String, Optional<byte[]>> before) {
+  FactChanges(Function<String, Optional<OperationRow>> before) {
     this.before = before;
   }
 
   @Override
   public Optional<byte[]> get(String key) {
     byte[] now = changed.get(key);
-    return now == null ? before.apply(key) : Optional.of(now);
+    return now == null ? before.apply(key).map(row -> Fact.valueIn(row, key)) : Optional.of(now);
+  }
+
+  @Override
+  public <T> Optional<T> find(String key, Class<T> type) {
+    return changed.containsKey(key)
+        ? ForcedState.super.find(key, type)
+        : before.apply(key).map(row -> Fact.read(row, key, type));
   }
 
   @Override

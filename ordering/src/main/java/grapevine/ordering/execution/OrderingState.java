@@ -119,7 +119,7 @@ public final class OrderingState implements Value, ExecutedOperations {
     if (before.isPresent()) {
       return before.get();
     }
-    FactChanges facts = new FactChanges(this::fact);
+    FactChanges facts = new FactChanges(this::factRow);
     ForcedRules.Outcome outcome =
         ForcedRules.decide(record.callId(), record.update().operation(), facts);
     DecisionFact decision =

@@ -1,6 +1,5 @@
 package grapevine.ordering.execution;
 
-import grapevine.common.Json;
 import grapevine.ordering.ForcedStorageSchema;
 import grapevine.ordering.OperationKind;
 import grapevine.ordering.erasure.Erasure;
@@ -38,8 +37,6 @@ public final class WorkListFacts {
     }
     String key = Fact.keyIn(row);
     Class<? extends WorkListFact> type = TYPES.get(ForcedStorageSchema.kindOf(key));
-    return type == null
-        ? List.of()
-        : Json.readOwn(Fact.valueIn(row, key), type).listings(row.callId());
+    return type == null ? List.of() : Fact.read(row, type).listings(row.callId());
   }
 }

@@ -2,6 +2,7 @@ package grapevine.ordering.grants;
 
 import grapevine.ordering.FactSource;
 import grapevine.ordering.ForcedStorageSchema;
+import grapevine.ordering.ImmutableFact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -26,7 +27,7 @@ public record AccessHistory<E extends Exception>(FactSource<E> facts) {
   static final String ANY_MANAGER = "*";
 
   /** A stored fact: the turn at which an ending last happened, or the newest of all turns. */
-  record Turn(long turn) {}
+  record Turn(long turn) implements ImmutableFact {}
 
   /** A stored fact: every operator has a grant. */
   record AllOperators(boolean granted) {}

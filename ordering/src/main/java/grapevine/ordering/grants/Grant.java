@@ -1,6 +1,7 @@
 package grapevine.ordering.grants;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.ImmutableFact;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +23,8 @@ public record Grant(
     @Nullable String keptBy,
     long turn,
     boolean ended,
-    @Nullable String audience) {
+    @Nullable String audience)
+    implements ImmutableFact {
   public static final String OPERATORS = "operator-grants";
   public static final String OWNERS = "owner-grants";
 

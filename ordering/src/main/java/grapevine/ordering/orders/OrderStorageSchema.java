@@ -3,6 +3,7 @@ package grapevine.ordering.orders;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedStorageSchema;
+import grapevine.ordering.ImmutableFact;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.payments.Payment;
 import java.util.List;
@@ -79,7 +80,8 @@ public final class OrderStorageSchema {
    *     in older claims
    */
   public record ClaimFact(
-      String courier, @JsonInclude(JsonInclude.Include.NON_NULL) Boolean publicCourier) {}
+      String courier, @JsonInclude(JsonInclude.Include.NON_NULL) Boolean publicCourier)
+      implements ImmutableFact {}
 
   public static String claimKey(String orderId) {
     return ForcedStorageSchema.key(ForcedStorageSchema.CLAIM, orderId);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.ForcedStorageSchema;
+import grapevine.ordering.ImmutableFact;
 import grapevine.ordering.state.WorkListEntry;
 import grapevine.ordering.state.WorkListFact;
 import grapevine.protocol.CallId;
@@ -35,7 +36,7 @@ public record Action(
     String takenBy,
     boolean isWantedAgain,
     String note)
-    implements WorkListFact {
+    implements WorkListFact, ImmutableFact {
   public enum State {
     WANTED,
     TAKEN,

@@ -5,6 +5,7 @@ import grapevine.common.Json;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.ForcedStorageSchema;
+import grapevine.ordering.ImmutableFact;
 import grapevine.ordering.migration.OldDecisions;
 import grapevine.protocol.CallId;
 import grapevine.protocol.MemberId;
@@ -26,7 +27,7 @@ import java.util.function.IntSupplier;
  *
  * @param call the second half of the call id, which is also the hash of the request
  */
-public record LastBatchResult(long call, ForcedResult result) {
+public record LastBatchResult(long call, ForcedResult result) implements ImmutableFact {
   /** Begins the call id, so that other forced updates need no look for this fact. */
   private static final long PREFIX = 0x6261_7463L;
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import grapevine.ordering.ForcedStorageSchema;
+import grapevine.ordering.ImmutableFact;
 import grapevine.ordering.migration.ReleasedPaymentRules;
 import grapevine.ordering.outbox.Task;
 import java.util.List;
@@ -38,7 +39,8 @@ public record Payment(
     List<Refund> refunds,
     long decidedFor,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean accountRule,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Long shortfallPence) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long shortfallPence)
+    implements ImmutableFact {
   /** Under the released rules, the {@link #decidedFor} of an order that is paid at the door. */
   public static final long AT_DOOR = -1;
 

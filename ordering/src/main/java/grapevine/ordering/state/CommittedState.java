@@ -1,6 +1,5 @@
 package grapevine.ordering.state;
 
-import grapevine.common.Json;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.OperationKind;
 import grapevine.ordering.state.CacheInvalidator.Read;
@@ -134,7 +133,7 @@ public final class CommittedState {
 
   /** A fact that forced updates have left. */
   public <T> Optional<T> fact(String key, Class<T> type) throws Outdated {
-    return operation(Fact.callId(key)).map(row -> Json.readOwn(Fact.valueIn(row, key), type));
+    return operation(Fact.callId(key)).map(row -> Fact.read(row, key, type));
   }
 
   /** The {@link WorkListFact} that is in a list of this state. */

@@ -3,6 +3,8 @@ package grapevine.ordering.state;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
+import grapevine.common.RecentResults;
+import grapevine.ordering.ImmutableFact;
 import grapevine.ordering.IndexEntry;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.OperationKind;
@@ -32,8 +34,37 @@ public record Fact(String op, String key, JsonNode value) {
       ("{\"op\":\"" + OP + "\",\"key\":").getBytes(StandardCharsets.UTF_8);
   private static final byte[] BEFORE_VALUE = ",\"value\":".getBytes(StandardCharsets.UTF_8);
 
+  // A payment's next step, the work lists and the outbox use the same few facts in quick
+  // succession.
+  private static final int REMEMBERED_MAX = 256;
+  private static final int REMEMBERED_BYTES_MAX = 4 << 10;
+  private static final RecentResults<String, CallId> CALL_IDS =
+      new RecentResults<>(REMEMBERED_MAX, IndexKeys::ofFact);
+  private static final RecentResults<Unparsed, Object> VALUES =
+      new RecentResults<>(REMEMBERED_MAX, Unparsed::parse);
+
+  /** Only its bytes and its type decide what a value is. */
+  private record Unparsed(OperationRow row, Class<?> type) {
+    Object parse() {
+      return Json.readOwn(valueIn(row, keyIn(row)), type);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Unparsed that
+          && type == that.type
+          && row.body().equals(that.row.body());
+    }
+
+    /** Equal bodies have the same key. So a fact's new value displaces its old one. */
+    @Override
+    public int hashCode() {
+      return Long.hashCode(row.callId().low());
+    }
+  }
+
   public static CallId callId(String key) {
-    return IndexKeys.ofFact(key);
+    return CALL_IDS.of(key);
   }
 
   /**
@@ -60,6 +91,10 @@ public record Fact(String op, String key, JsonNode value) {
   }
 
   private static IndexEntry indexEntry(long forced, String key, byte[] value) {
+    String text = new String(value, StandardCharsets.ISO_8859_1);
+    if (!text.contains("\"courier\"") && !text.contains("\"audience\"")) {
+      return IndexEntry.ofFact(forced, key, null, null);
+    }
     String courier = null;
     String audience = null;
     try (JsonParser parser = Json.mapper().createParser(value)) {
@@ -92,20 +127,33 @@ public record Fact(String op, String key, JsonNode value) {
         : Json.read(quoted, String.class);
   }
 
-  /** The value in the row of a fact, whatever its key. */
+  /** The value in the row of a fact, whatever its key. Callers share an {@link ImmutableFact}. */
   public static <T> T read(OperationRow row, Class<T> type) {
-    return Json.readOwn(valueIn(row, keyIn(row)), type);
+    Unparsed value = new Unparsed(row, type);
+    boolean isShared =
+        ImmutableFact.class.isAssignableFrom(type) && row.body().length() <= REMEMBERED_BYTES_MAX;
+    return type.cast(isShared ? VALUES.of(value) : value.parse());
+  }
+
+  /** The same for the row that was found under the key's call id. */
+  public static <T> T read(OperationRow row, String key, Class<T> type) {
+    requireKey(row, key);
+    return read(row, type);
   }
 
   /** The value in the row that was found under the key's call id. */
   public static byte[] valueIn(OperationRow row, String key) {
+    requireKey(row, key);
+    byte[] body = row.body().bytes();
+    // The value is the last field, so only the closing brace follows it.
+    return Arrays.copyOfRange(body, endOfKey(row) + BEFORE_VALUE.length, body.length - 1);
+  }
+
+  private static void requireKey(OperationRow row, String key) {
     if (row.indexEntry().kind() != OperationKind.FACT || !keyIn(row).equals(key)) {
       // Without the key, which can hold a name.
       throw new IllegalStateException("operation " + row.callId() + " is not the wanted fact");
     }
-    byte[] body = row.body().bytes();
-    // The value is the last field, so only the closing brace follows it.
-    return Arrays.copyOfRange(body, endOfKey(row) + BEFORE_VALUE.length, body.length - 1);
   }
 
   /** The place after the key's closing quotation mark. */

@@ -2,6 +2,7 @@ package grapevine.ordering.webhooks;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
+import grapevine.ordering.ImmutableFact;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.grants.AccessEntry;
 import grapevine.ordering.grants.AccessKind;
@@ -31,7 +32,7 @@ public record Webhook(
     String clusterId,
     State state,
     long createdAtMillis)
-    implements WorkListFact {
+    implements WorkListFact, ImmutableFact {
   /** The key of those that are switched on. */
   static final long SWITCHED_ON = IndexKeys.of("webhooks-on");
 

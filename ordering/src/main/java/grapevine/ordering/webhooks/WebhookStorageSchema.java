@@ -3,6 +3,7 @@ package grapevine.ordering.webhooks;
 import grapevine.ordering.FactSource;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.ForcedStorageSchema;
+import grapevine.ordering.ImmutableFact;
 import grapevine.ordering.accounts.AccountStorageSchema;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.grants.AccessHistory;
@@ -23,12 +24,16 @@ public record WebhookStorageSchema<E extends Exception>(FactSource<E> facts) {
   static final String EXCEPTIONS_KEY = "address-exceptions";
 
   /** The webhooks of one restaurant, or those for all, oldest first. */
-  record Registered(List<String> ids) {
+  record Registered(List<String> ids) implements ImmutableFact {
     static final Registered NONE = new Registered(List.of());
+
+    Registered {
+      ids = List.copyOf(ids);
+    }
   }
 
   /** Identifies the events of one order whose webhook deliveries have been made or queued. */
-  public record Announced(List<Long> marks) {
+  public record Announced(List<Long> marks) implements ImmutableFact {
     public static final Announced NONE = new Announced(List.of());
 
     public Announced {

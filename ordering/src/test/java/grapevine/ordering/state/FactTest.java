@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.webhooks.WebhookStorageSchema.Announced;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.LogRecord;
@@ -55,6 +56,29 @@ class FactTest {
 
     assertThat(facts.find(newer.callId(), 5)).contains(newer);
     assertThat(facts.find(newer.callId(), 4)).isEmpty();
+  }
+
+  @Test
+  void an_immutable_fact_is_parsed_once_but_never_read_in_place_of_another_value() {
+    OperationRow row = Fact.row(1, "k", Json.bytes(new Announced(List.of(1L))), BY);
+    // Another replica manager of the same process can have the same row number.
+    OperationRow other = Fact.row(1, "k", Json.bytes(new Announced(List.of(2L))), BY);
+
+    Announced first = Fact.read(row, Announced.class);
+
+    assertThat(Fact.read(row, Announced.class)).isSameAs(first);
+    assertThat(Fact.read(other, Announced.class).marks()).containsExactly(2L);
+    assertThat(Fact.read(row, Announced.class).marks()).containsExactly(1L);
+  }
+
+  @Test
+  void each_reader_gets_its_own_copy_of_a_fact_that_can_be_changed() {
+    record Numbers(List<Long> all) {}
+    OperationRow row = Fact.row(1, "k", Json.bytes(new Numbers(List.of(1L))), BY);
+
+    Fact.read(row, Numbers.class).all().clear();
+
+    assertThat(Fact.read(row, Numbers.class).all()).containsExactly(1L);
   }
 
   private static Long audience(String value) {

@@ -21,10 +21,10 @@ public interface Query<A extends Answer> {
 
   /**
    * A replica manager in this process takes the query itself, and answers with an object too. The
-   * bytes are for the other replica managers.
+   * bytes are for the other replica managers, so a shop with one machine never writes them.
    */
   default Payload toPayload() {
-    return Payload.of(Json.bytes(this), this);
+    return Payload.lazy(this, () -> Json.bytes(this));
   }
 
   /** The service that lists the queries and answers of all features. */

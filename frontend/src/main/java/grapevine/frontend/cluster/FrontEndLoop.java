@@ -74,6 +74,7 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
   private final FullDisks fullDisks = new FullDisks();
   private volatile ChangeObserver observer = ChangeObserver.NONE;
   private volatile SideView side = SideView.AT_START;
+  private volatile boolean hasRemoteReplicas;
 
   // Below: used only during turns.
   private final FrontEnd core;
@@ -122,6 +123,7 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
     this.local = settings.local().orElse("");
     this.url = url;
     this.members = new MembershipTracker(name, cluster, settings.replicas());
+    this.hasRemoteReplicas = isAnyRemote();
     this.cluster = cluster;
     this.outgoing = new SendQueue(cluster::send, settings.local());
     this.completions = new CompletionBatcher(executor);
@@ -163,6 +165,10 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
    * Without a token, the answer is at least as new as what this front end has seen, if possible.
    */
   public CompletableFuture<Completion> query(Optional<Token> token, Payload query) {
+    if (hasRemoteReplicas) {
+      // The caller's thread writes the JSON, so that the loop, which all calls share, need not.
+      var unused = query.bytes();
+    }
     return call(metrics.queries(), number -> new FrontEndInput.Query(number, token, query));
   }
 
@@ -416,6 +422,10 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
     outgoing.add(replica, new LinkMessage.Releases(release(), 0, List.of()));
   }
 
+  private boolean isAnyRemote() {
+    return !members.names().stream().allMatch(local::equals);
+  }
+
   private void receiveAll(String replica, List<LinkMessage> messages) {
     messages.forEach(message -> receive(replica, message));
   }
@@ -426,6 +436,7 @@ public final class FrontEndLoop implements ReplicaLinks.Listener, AutoCloseable 
     } else if (message instanceof LinkMessage.Status status) {
       sightings.heard(replica, status.frontEnds());
       if (members.heard(replica, status.report())) {
+        hasRemoteReplicas = isAnyRemote();
         step(new FrontEndInput.Replicas(members.names()));
       }
       var report = new FrontEndInput.Report(replica, status.status(), status.report());

@@ -1,5 +1,6 @@
 package grapevine.replica.outside;
 
+import grapevine.common.RecentResults;
 import grapevine.common.net.OutboundDestination;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -44,6 +45,10 @@ public final class SsrfSafeHttpClient implements AutoCloseable {
 
   private static final int BODY_START_BYTES = 64;
 
+  /** A webhook gets a call for each step of each order. Its address is still checked each time. */
+  private final RecentResults<String, Target> targets =
+      new RecentResults<>(IDLE_CONNECTIONS_MAX, Target::of);
+
   private final Dns resolver;
   private final OkHttpClient.Builder settings;
   private OkHttpClient http;
@@ -62,6 +67,14 @@ public final class SsrfSafeHttpClient implements AutoCloseable {
 
   /** No connection was opened. */
   public record Refused(String reason) implements Outcome {}
+
+  private record Target(OutboundDestination to, HttpUrl url) {
+    static Target of(String url) {
+      OutboundDestination to = OutboundDestination.ofUrl(url);
+      // Two parsers have read the URL. Only the host and port that are checked may count.
+      return new Target(to, HttpUrl.get(url).newBuilder().host(to.host()).port(to.port()).build());
+    }
+  }
 
   /**
    * The addresses that were checked for one call. OkHttp dials only these, and takes a kept
@@ -110,15 +123,13 @@ public final class SsrfSafeHttpClient implements AutoCloseable {
   }
 
   private Outcome send(String url, List<String> exceptions, Request.Builder request) {
-    OutboundDestination to;
-    HttpUrl target;
+    Target target;
     try {
-      to = OutboundDestination.ofUrl(url);
-      // Two parsers have read the URL. Only the host and port that are checked may count.
-      target = HttpUrl.get(url).newBuilder().host(to.host()).port(to.port()).build();
+      target = targets.of(url);
     } catch (IllegalArgumentException e) {
       return new Refused("The address cannot be read. Register another.");
     }
+    OutboundDestination to = target.to;
     Optional<String> refusal = to.refusal(exceptions);
     if (refusal.isPresent()) {
       return new Refused(refusal.get());
@@ -130,7 +141,7 @@ public final class SsrfSafeHttpClient implements AutoCloseable {
       if (refusal.isPresent()) {
         return new Refused(refusal.get());
       }
-      return call(request.url(target).header("Accept-Encoding", "identity").build(), addresses);
+      return call(request.url(target.url).header("Accept-Encoding", "identity").build(), addresses);
     } catch (IOException e) {
       return new Unanswered(reason(e));
     }

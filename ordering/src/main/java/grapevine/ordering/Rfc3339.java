@@ -5,18 +5,13 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.DateTimeParseException;
-import java.util.Locale;
 
 /**
  * Times as they are written in public answers: in UTC with milliseconds, such as {@code
  * 2026-11-21T14:33:50.120Z}. Inside the cluster, times are epoch milliseconds.
  */
 public final class Rfc3339 {
-  private static final DateTimeFormatter WITH_MILLIS =
-      new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
 
   /** What {@link #ofMillis} writes, with 0 for any digit. */
   private static final String FORM = "0000-00-00T00:00:00.000Z";
@@ -28,8 +23,20 @@ public final class Rfc3339 {
   /** The text is in stored rows and in hashes, so it must never change. */
   public static String ofMillis(long epochMillis) {
     Instant instant = Instant.ofEpochMilli(epochMillis);
-    int year = instant.atOffset(ZoneOffset.UTC).getYear();
-    return year < 0 || year > 9999 ? instant.toString() : WITH_MILLIS.format(instant);
+    LocalDateTime time = LocalDateTime.ofEpochSecond(instant.getEpochSecond(), 0, ZoneOffset.UTC);
+    if (time.getYear() < 0 || time.getYear() > 9999) {
+      return instant.toString();
+    }
+    // Java's formatter is slow, and every order that is shown has several times.
+    char[] text = FORM.toCharArray();
+    putNumber(time.getYear(), text, 4);
+    putNumber(time.getMonthValue(), text, 7);
+    putNumber(time.getDayOfMonth(), text, 10);
+    putNumber(time.getHour(), text, 13);
+    putNumber(time.getMinute(), text, 16);
+    putNumber(time.getSecond(), text, 19);
+    putNumber(instant.getNano() / 1_000_000, text, 23);
+    return new String(text);
   }
 
   /**
@@ -82,6 +89,12 @@ public final class Rfc3339 {
       isSame = FORM.charAt(i) == '0' ? symbol >= '0' && symbol <= '9' : symbol == FORM.charAt(i);
     }
     return isSame;
+  }
+
+  private static void putNumber(int number, char[] text, int end) {
+    for (int rest = number, at = end - 1; rest > 0; rest /= 10, at--) {
+      text[at] = (char) ('0' + rest % 10);
+    }
   }
 
   private static int number(String text, int from, int to) {

@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The current state of an order, computed from its rows. An order's state is the same in whatever
@@ -313,7 +312,12 @@ public record OrderProgress(
   }
 
   private boolean has(Class<? extends OrderEvent> type) {
-    return events.stream().anyMatch(event -> type.isInstance(event.operation));
+    for (Event event : events) {
+      if (type.isInstance(event.operation)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Changes whenever people would see a change. */
@@ -324,7 +328,10 @@ public record OrderProgress(
 
   /** The records of the order and its events. */
   public List<Dot> dots() {
-    return Stream.concat(Stream.of(placed.dot), events.stream().map(Event::dot)).toList();
+    List<Dot> dots = new ArrayList<>(events.size() + 1);
+    dots.add(placed.dot);
+    events.forEach(event -> dots.add(event.dot));
+    return dots;
   }
 
   /**
@@ -332,6 +339,9 @@ public record OrderProgress(
    * order has become a collection.
    */
   private Optional<Event> handOver() {
+    if (!has(AssignDriver.class)) {
+      return Optional.empty();
+    }
     return events.stream()
         .filter(event -> event.operation instanceof AssignDriver)
         .max(BY_LAMPORT)

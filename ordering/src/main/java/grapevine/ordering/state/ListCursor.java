@@ -15,6 +15,20 @@ public record ListCursor(long atMillis, CallId callId) {
   public static final Comparator<ListCursor> OLDEST_FIRST =
       Comparator.comparingLong(ListCursor::atMillis).thenComparing(ListCursor::callId);
 
+  // Written out for the same reason as in CallId: each read of a list hashes all its recent
+  // changes.
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof ListCursor that
+        && atMillis == that.atMillis
+        && callId.equals(that.callId);
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * Long.hashCode(atMillis) + callId.hashCode();
+  }
+
   /** The position between all rows up to this time and all later ones. */
   public static ListCursor endOf(long atMillis) {
     return new ListCursor(atMillis, START.callId);

@@ -97,7 +97,6 @@ final class OrderSearchWriter {
   }
 
   private void step(long number) {
-
     try {
       if (isDamaged) {
         lastRows.clear();

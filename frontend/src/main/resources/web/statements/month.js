@@ -10,7 +10,6 @@ import {today} from '../shared/opening.js';
 import {progress} from '../shared/router.js';
 import {dayFormat} from '../takings/periods.js';
 
-
 const named = dayFormat({month: 'long', year: 'numeric'});
 
 /** @param {string} month */

@@ -2,7 +2,7 @@
 
 import {foldedCard} from '../restaurants/kitchen-form.js';
 import {briefPercent, hasDecimalComma} from '../shared/amounts.js';
-import {get, withQuery} from '../shared/api.js';
+import {get, REPORT_MILLIS, withQuery} from '../shared/api.js';
 import {button, field, fill, h, saveAs, submitted, trying, unlessBusy} from '../shared/dom.js';
 import {capital} from '../shared/format.js';
 import {region, t} from '../shared/i18n.js';
@@ -10,7 +10,6 @@ import {read, write} from '../shared/store.js';
 import {tax, TAX_TITLE} from '../shared/tax-name.js';
 import {dayCount} from './periods.js';
 
-const FILE_MILLIS = 60_000;
 const ORDER_DAYS_MAX = 31;
 /** What Xero has by default in this country, as far as that is known. */
 const XERO = region.accounting ?? {rateNames: {}};
@@ -19,7 +18,7 @@ export function downloadsPanel(path, period, ledger, signal) {
   const download = (route, name, said, parameters = []) => trying(said, async () => {
     fill(said);
     const query = new URLSearchParams(parameters).toString();
-    const file = await get(withQuery(`${path}/${route}`, period) + (query && `&${query}`), {wantsFile: true, signal, millis: FILE_MILLIS});
+    const file = await get(withQuery(`${path}/${route}`, period) + (query && `&${query}`), {wantsFile: true, signal, millis: REPORT_MILLIS});
     saveAs(file, `${name}-${period.from}${period.to === period.from ? '' : `-to-${period.to}`}.csv`);
   });
   const said = h('div');

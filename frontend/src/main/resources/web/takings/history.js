@@ -30,7 +30,7 @@ export function historyView({argument: id, leaving}) {
 
 /** @param started is called when a search starts */
 function finding(path, leaving, started) {
-  const words = field(t('Number, name, phone or dish'), {id: 'find', required: true, minlength: 2, autocomplete: 'off'});
+  const words = field(t('Number, name, phone or dish'), {id: 'find', required: true, minlength: 2, maxlength: 100, autocomplete: 'off'});
   const found = h('ul', {class: 'plain', id: 'found', 'aria-live': 'polite'});
   const more = h('div');
   const look = async cursor => {

@@ -28,7 +28,6 @@ final class OrderMatcher extends OrderScan<OperationRow> {
 
   private final OrderFinder finder;
   private final OrderQueryHandler orders;
-
   private final Optional<ReceiptNumbers.Sought> number;
   private final SearchTerm text;
 
@@ -37,7 +36,6 @@ final class OrderMatcher extends OrderScan<OperationRow> {
     super(ORDERS_MAX);
     this.finder = new OrderFinder(committed, query.text(), query.sinceMillis());
     this.orders = orders;
-
     this.number = ReceiptNumbers.parse(query.text());
     this.text = new SearchTerm(query.text());
   }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * The sums of a period's ledger entries.
@@ -63,9 +64,9 @@ public record LedgerReport(
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Driver(String id, String name, long owesPence, long notStatedPence) {
     /** What a driver hands in beyond the known cash shows that the other money was cash too. */
-    private static Driver of(String id, String name, long cashPence, long notStatedPence) {
-      long wasCash = Math.max(0, Math.min(-cashPence, notStatedPence));
-      return new Driver(id, name, cashPence + wasCash, notStatedPence - wasCash);
+    private Driver withInferredCash() {
+      long wasCash = Math.max(0, Math.min(-owesPence, notStatedPence));
+      return new Driver(id, name, owesPence + wasCash, notStatedPence - wasCash);
     }
   }
 
@@ -217,7 +218,7 @@ public record LedgerReport(
       return amounts.heldBy(null, ReportedPaymentMethod.CASH) + till.movedPence() + lateCashPence;
     }
 
-    private List<Driver> holders(LedgerAmounts amounts) {
+    private List<Driver> holders(LedgerAmounts amounts, UnaryOperator<Driver> shown) {
       Map<String, long[]> held = new TreeMap<>();
       for (LedgerAmounts.Paid paid : amounts.payments()) {
         if (paid.driverId() != null && paid.way() != ReportedPaymentMethod.CARD_AT_DOOR) {
@@ -226,18 +227,28 @@ public record LedgerReport(
         }
       }
       List<Driver> drivers = new ArrayList<>();
-      held.forEach((id, pence) -> drivers.add(Driver.of(id, names.get(id), pence[0], pence[1])));
+      held.forEach((id, pence) -> drivers.add(new Driver(id, names.get(id), pence[0], pence[1])));
+      drivers.replaceAll(shown);
       drivers.removeIf(driver -> driver.owesPence == 0 && driver.notStatedPence == 0);
       return drivers;
     }
 
     LedgerReport report() {
+      return report(Driver::withInferredCash);
+    }
+
+    /** For a part of a day. Only the whole day shows whether a driver has handed in more cash. */
+    LedgerReport piece() {
+      return report(UnaryOperator.identity());
+    }
+
+    private LedgerReport report(UnaryOperator<Driver> shown) {
       TillLog till = TillLog.sum(tills);
       LedgerAmounts amounts = totals.amounts();
       Map<String, Driver> drivers = new TreeMap<>();
       // Readers of an adjustment need the name of its driver, who may owe nothing.
-      holders(amounts).forEach(it -> drivers.put(it.id, new Driver(it.id, it.name, 0, 0)));
-      holders(unadjusted.amounts()).forEach(it -> drivers.put(it.id, it));
+      holders(amounts, shown).forEach(it -> drivers.put(it.id, new Driver(it.id, it.name, 0, 0)));
+      holders(unadjusted.amounts(), shown).forEach(it -> drivers.put(it.id, it));
       return new LedgerReport(
           amounts,
           amounts.withoutDrivers().payments(),

@@ -214,7 +214,7 @@ public record Takings(
 
     /** What was added so far, as a piece of a day. Add nothing afterwards. */
     OfOrders ofOrders() {
-      return new OfOrders(takings(), missing);
+      return new OfOrders(takings(ledger.piece()), missing);
     }
 
     void add(OfOrders piece) {
@@ -316,6 +316,10 @@ public record Takings(
     }
 
     public Takings takings() {
+      return takings(ledger.report());
+    }
+
+    private Takings takings(LedgerReport ofLedger) {
       List<FulfilmentTotal> byService = new ArrayList<>();
       services.forEach(
           (service, sum) -> byService.add(new FulfilmentTotal(service, (int) sum[0], sum[1])));
@@ -333,7 +337,7 @@ public record Takings(
           byService,
           sold.subList(0, Math.min(DISHES_MAX, sold.size())),
           money.money(),
-          ledger.report(),
+          ofLedger,
           offers.values().stream()
               .sorted(Comparator.comparingLong(OfferCost::discountPence).reversed())
               .limit(OFFERS_MAX)

@@ -3,7 +3,6 @@ package grapevine.frontend.api.takings;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ApiCallContext.QueryResult;
-import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
 import grapevine.ordering.takings.LedgerQuery;
@@ -32,13 +31,16 @@ final class ReportSteps {
     return call.level() < FeatureLevel.REPORT_STEPS ? call.ask(report) : step(call, report, 0);
   }
 
+  /** The last step never gives up, because a day may have more pieces than the cache holds. */
+  static int ordersMax(int stepsDone) {
+    return stepsDone + 1 < STEPS_MAX
+        ? FIRST_STEP_ORDERS + stepsDone * GROWTH_ORDERS
+        : Integer.MAX_VALUE;
+  }
+
   private static <A extends Answer> CompletableFuture<QueryResult<A>> step(
       ApiCallContext call, Query<A> report, int stepsDone) {
-    if (stepsDone == STEPS_MAX) {
-      throw ProblemCode.OVERLOADED.refused();
-    }
-    int ordersMax = FIRST_STEP_ORDERS + stepsDone * GROWTH_ORDERS;
-    return call.askOpen(new LedgerQuery.ReadReportStep(report, ordersMax))
+    return call.askOpen(new LedgerQuery.ReadReportStep(report, ordersMax(stepsDone)))
         .thenCompose(
             seen ->
                 seen.answer() instanceof LedgerQuery.UnfinishedReport

@@ -46,6 +46,7 @@ public record TakingsApi(ClusterEndpointWrapper calls) {
 
   static final int FILE_ORDERS_MAX = 20_000;
 
+  private static final int SEARCH_CHARS_MAX = 100;
   private static final int DISHES_SHOWN = 20;
 
   /** A replica manager that has cached nothing reads about this many within a query's deadline. */
@@ -111,7 +112,7 @@ public record TakingsApi(ClusterEndpointWrapper calls) {
 
   private static CompletableFuture<Reply> search(ApiCallContext call) {
     QueryParameters parameters = call.request().parameters();
-    String typed = parameters.text("q").orElse("").strip();
+    String typed = parameters.text("q", SEARCH_CHARS_MAX).orElse("").strip();
     BusinessDay from = day(call, "from", null);
     boolean wantsAll = from != null && parameters.text("q").isEmpty();
     if (typed.length() < 2 && !wantsAll) {

@@ -80,6 +80,9 @@ class TakingsApiTest {
     assertThat(search("pizza")).isEmpty();
     assertThat(frontEnd.get(RESTAURANT + "/orders/search?q=x", owner).refusal())
         .isEqualTo("400 PARAMETER_INVALID");
+    assertThat(search("x".repeat(100))).isEmpty();
+    assertThat(frontEnd.get(RESTAURANT + "/orders/search?q=" + "x".repeat(101), owner).refusal())
+        .isEqualTo("400 PARAMETER_INVALID");
   }
 
   @Test

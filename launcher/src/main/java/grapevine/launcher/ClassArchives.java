@@ -202,6 +202,7 @@ public final class ClassArchives {
     // if that build has begun already.
     Instant built = Files.getLastModifiedTime(jar(part)).toInstant();
     Path dumped = work.resolve(part + ".jsa");
+    leaveOutGeneratedClasses(work.resolve(part + ".classes"));
     // Only the G1 collector can also store objects, such as class mirrors, in an archive.
     List<String> flags =
         List.of(
@@ -225,6 +226,20 @@ public final class ClassArchives {
     Path next = Files.copy(dumped, Path.of(archive + "." + ProcessHandle.current().pid()));
     Files.setLastModifiedTime(next, FileTime.from(built.plusSeconds(1)));
     Files.move(next, archive, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /**
+   * Java generates a few small classes for method handles, and these lines of the list would put
+   * them into the archive. Once the flight recorder has started, Java 17 looks for the class file
+   * of each archived class that it loads, and crashes if there is none. JDK-8280767 mends that in
+   * later versions.
+   */
+  static void leaveOutGeneratedClasses(Path classList) throws IOException {
+    Files.write(
+        classList,
+        Files.readAllLines(classList).stream()
+            .filter(line -> !line.startsWith("@lambda-form-invoker [SPECIES_RESOLVE]"))
+            .toList());
   }
 
   private ProcessBuilder java(String part, List<?> flags, Object... arguments) {

@@ -13,6 +13,7 @@
     <dependency><groupId>grapevine</groupId><artifactId>database</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>frontend</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>standin</artifactId></dependency>
+    <dependency><groupId>grapevine</groupId><artifactId>grapevine-api</artifactId></dependency>
     <dependency><groupId>com.squareup.okhttp3</groupId><artifactId>okhttp-jvm</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>

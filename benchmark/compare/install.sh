@@ -1,18 +1,20 @@
 # shellcheck shell=bash
-# Sourced by compare.sh: installs the other programs that it needs.
+# Sourced by compare.sh and failover.sh: installs the other programs that they need.
 
 readonly policy=/usr/sbin/policy-rc.d
 policy_is_mine=false postgresql_bin=''
 
-install_programs() {
-  local missing=()
-  command -v wrk >/dev/null || missing+=(wrk)
-  command -v curl >/dev/null || missing+=(curl)
+install_programs() { # further programs, whose packages have the same names
+  local program missing=() needs_postgresql=false
+  for program in "$@"; do command -v "$program" >/dev/null || missing+=("$program"); done
+  if compares postgresql || compares patroni; then needs_postgresql=true; fi
   if $serve && ! command -v jq >/dev/null; then missing+=(jq); fi
   if compares redis && ! command -v redis-server >/dev/null; then missing+=(redis-server); fi
-  if compares postgresql && ! find_postgresql; then missing+=("$(postgresql_package)"); fi
+  if $needs_postgresql && ! find_postgresql; then missing+=("$(postgresql_package)"); fi
+  if compares patroni && ! command -v patroni >/dev/null; then missing+=(patroni python3-etcd); fi
+  if compares patroni && ! command -v etcd >/dev/null; then missing+=(etcd-server); fi
   [ ${#missing[@]} -eq 0 ] || install_packages "${missing[@]}"
-  if compares postgresql; then
+  if $needs_postgresql; then
     find_postgresql || fail "PostgreSQL's initdb is neither in /usr/lib/postgresql nor in the PATH: install its server"
   fi
 }

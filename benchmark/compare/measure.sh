@@ -1,25 +1,15 @@
 # shellcheck shell=bash
-# Sourced by compare.sh: prepares customers, sends the load, and measures its processor time.
+# Sourced by compare.sh: prepares customers, sends the load, measures its processor time, and checks its orders.
 
-readonly guests=64 load_threads_most=2 warm_up_connections=64 settle_looks_most=25
+readonly load_threads_most=2 warm_up_connections=64 settle_looks_most=25
 ticks_a_second=$(getconf CLK_TCK)
 readonly ticks_a_second
-load='' loads=0 # process id of wrk while it runs; number of runs so far
+loads=0 # number of runs so far
 
-# Each Grapevine creates its customers. The other systems get the same names and tokens, but orders of their own.
 prepare_customers() {
-  local system known each=1
+  local system each=1
   [[ " ${operations[*]} " != *" read "* ]] || each=$(((orders + guests - 1) / guests))
-  for system in "${systems[@]}"; do
-    say "placing $((each * guests)) orders at $system"
-    case $system in
-      grapevine | before) known=() ;;
-      *) known=(--known "$work/customers-grapevine") ;;
-    esac
-    "${java[@]}" grapevine.benchmark.compare.CreateTestCustomersMain --url "$(url_of "$system")" --body "$(order_of "$system")" \
-      --copies "$copies" --guests "$guests" --orders "$each" --output "$work/customers-$system" ${known[@]+"${known[@]}"} ||
-      fail "$system did not take the orders; --keep keeps its logs"
-  done
+  for system in "${systems[@]}"; do create_customers "$system" "$each"; done
 }
 
 # A JVM is slow until it has compiled its code.
@@ -65,12 +55,22 @@ measure() { # round operation connections system
   machine=$((after[machine] - before[machine]))
   local others=$((after[busy] - before[busy] - all - (after[load] - before[load])))
   read -r -a result < <(measured)
-  [ ${#result[@]} -eq 5 ] || fail "wrk measured nothing: $(tail -n 2 "$work/wrk")"
+  [ ${#result[@]} -eq 6 ] || fail "wrk measured nothing: $(tail -n 2 "$work/wrk")"
+  [ "$operation" != place ] || cat "$work"/placed-"$loads"-* >>"$work/confirmed-$system"
   echo "$round $operation $count $system ${result[*]}" \
     "$(ratio $((settled[$system] - before[$system])) "$ticks_a_second")" "$(ratio $idle $machine)" \
     "$(ratio $((others > 0 ? others : 0)) $machine)" >>"$runs"
-  say "$(printf 'round %d %-5s %4d connections %-10s %8.0f req/s %6d errors' "$round" "$operation" "$count" "$system" \
-    "$(ratio "${result[0]}" "${result[1]}")" "${result[4]}")"
+  say "$(printf 'round %d %-5s %4d connections %-10s %8.0f req/s %6d errors %6d on one disk' "$round" "$operation" "$count" \
+    "$system" "$(ratio "${result[0]}" "${result[1]}")" "${result[4]}" "${result[5]}")"
+}
+
+check_orders() {
+  local system
+  for system in "${systems[@]}"; do
+    [ -e "$work/confirmed-$system" ] || continue
+    find_missing "$system" "$(url_of "$system")"
+    echo "checked $system $(wc -l <"$work/confirmed-$system") $(wc -l <"$work/missing-$system")" >>"$runs"
+  done
 }
 
 ratio() { awk -v a="$1" -v b="$2" 'BEGIN { printf "%.4f", b ? a / b : 0 }'; }
@@ -79,20 +79,19 @@ ratio() { awk -v a="$1" -v b="$2" 'BEGIN { printf "%.4f", b ? a / b : 0 }'; }
 
 # Each run has a number that is part of its idempotency keys. A repeated key would be a retry, which places no order.
 run_load() { # system operation connections seconds
-  local threads=$(($3 < load_threads_most ? $3 : load_threads_most))
+  local threads=$(($3 < load_threads_most ? $3 : load_threads_most)) durability=0
+  # Grapevine's answer says how many disks have the order. The other systems answer only when enough of them do.
+  case $1 in grapevine | before) durability=$((copies > 1 ? 2 : 1)) ;; esac
   # Counted here, because a command in the background changes only its own copy of a variable.
   loads=$((loads + 1))
   wrk -t "$threads" -c "$3" -d "$4" --timeout 10s -s "$here/orders.lua" "$(url_of "$1")" -- \
-    "$2" "$work/customers-$1" "$(order_of "$1")" "$loads" >"$work/wrk" 2>&1 </dev/null &
-  load=$!
+    "$2" "$work/customers-$1" "$(order_of "$1")" "$durability" "$work/placed" "$loads" >"$work/wrk" 2>&1 </dev/null &
+  children["wrk"]=$!
   # Runs in the background, because bash handles a signal only after a foreground command has ended.
-  wait "$load" || fail "wrk against $1 failed: $(tail -n 2 "$work/wrk")"
-  load=''
+  wait $! || fail "wrk against $1 failed: $(tail -n 2 "$work/wrk")"
 }
 
 measured() { sed -n 's/^measured //p' "$work/wrk"; }
-
-stop_load() { [ -z "$load" ] || ! is_child "$load" || kill "$load"; }
 
 # --- processor time ----------------------------------------------------------------------------------------------
 

@@ -1,9 +1,9 @@
 # shellcheck shell=bash
-# Sourced by compare.sh: starts the systems, finds their processes and stops them.
+# Sourced by compare.sh and failover.sh: starts the systems, finds their processes and stops them.
 
 # Offsets from BASE. Grapevine's front end listens on BASE itself.
 readonly replica_offset=100 before_offset=400 redis_offset=201 redis_tier_offset=210 postgresql_offset=301 postgresql_tier_offset=310
-readonly start_seconds=60
+readonly start_seconds=120
 declare -A children # for each system, the ids of its processes that are children of this one
 
 # The HTTP service runs in the same kind of JVM as a front end, with more memory than it needs.
@@ -16,7 +16,7 @@ url_of() { # system
     grapevine) echo "http://$host:$base" ;;
     before) echo "http://$host:$((base + before_offset))" ;;
     redis) echo "http://$host:$((base + redis_tier_offset))" ;;
-    postgresql) echo "http://$host:$((base + postgresql_tier_offset))" ;;
+    postgresql | patroni) echo "http://$host:$((base + postgresql_tier_offset))" ;;
   esac
 }
 
@@ -26,6 +26,7 @@ ports_of() { # system
     before) ports_of_cluster $((base + before_offset)) ;;
     redis) seq $((base + redis_offset)) $((base + redis_offset + 2)); echo $((base + redis_tier_offset)) ;;
     postgresql) seq $((base + postgresql_offset)) $((base + postgresql_offset + 2)); echo $((base + postgresql_tier_offset)) ;;
+    patroni) ports_of_patroni ;;
   esac
 }
 
@@ -76,9 +77,9 @@ await() { # name, log, command that succeeds when it has started
   done
 }
 
-start_tier() { # redis|postgresql port store-port
-  spawn "$1" "$1-tier" "${java[@]}" grapevine.benchmark.tier.BaselineMain "$1" --port "$2" --store "$host:$3" --copies "$copies"
-  await "the HTTP service on top of $1" "$1-tier" is_listening "$2"
+start_tier() { # system, redis|postgresql, port, the store's addresses
+  spawn "$1" "tier-$3" "${java[@]}" grapevine.benchmark.tier.BaselineMain "$2" --port "$3" --store "$4" --copies "$copies"
+  await "the HTTP service on top of $2" "tier-$3" is_listening "$3"
 }
 
 # --- Grapevine ---------------------------------------------------------------------------------------------------
@@ -90,12 +91,15 @@ start_before() { start_clone before "$earlier" $((base + before_offset)); }
 start_clone() { if $serve; then start_machines "$@"; else start_cluster "$@"; fi; } # system checkout port
 
 start_machines() { # system checkout port
-  local number name join=()
+  local number name join=() compilers=()
+  # Serve chooses its compilers by itself and has no option for them, in older releases too.
+  ! $first_compiler || compilers=(env "JDK_JAVA_OPTIONS=${JDK_JAVA_OPTIONS-} -XX:TieredStopAtLevel=1")
   for ((number = 1; number <= copies; number++)); do
     name=$1-m$number
     [ "$number" = 1 ] || join=(--join "$("$2/grapevine" cluster add-machine --json --data "$work/$1-m1" | jq -r .code)")
-    spawn "$1" "$name" "$2/grapevine" serve --data "$work/$name" --port $(($3 + number - 1)) ${join[@]+"${join[@]}"}
-    await "machine $number" "$name" grep -q '^  orders ' "$work/logs/$name.log"
+    spawn "$1" "$name" ${compilers[@]+"${compilers[@]}"} "$2/grapevine" serve --data "$work/$name" --port $(($3 + number - 1)) \
+      ${join[@]+"${join[@]}"}
+    await "machine $number" "$name" grep -qs '^  orders ' "$work/logs/$name.log"
   done
   open_restaurant "$1" "$2"
 }
@@ -131,9 +135,11 @@ order_of() { if [ -e "$work/order-$1.json" ]; then echo "$work/order-$1.json"; e
 
 # On a busy machine the start may take longer than launch.sh allows, so this tries again.
 start_cluster() { # system checkout port
-  local try log=$work/logs/launch-$1.log
+  local try log=$work/logs/launch-$1.log jit=full
+  # Left to itself, launch.sh would give a demo only the first compiler on most machines.
+  ! $first_compiler || jit=quick
   for try in 1 2 3; do
-    "$2/launch.sh" --detach --data "$work/$1" --port "$3" 1 3 0 >"$log" 2>&1 && return
+    GRAPEVINE_JIT=$jit "$2/launch.sh" --detach --data "$work/$1" --port "$3" 1 3 0 >"$log" 2>&1 && return
   done
   fail "the Grapevine in $2 did not start in $try tries: $(tail -n 5 "$log")"
 }
@@ -152,7 +158,7 @@ start_redis() {
     await "Redis" "redis-$port" is_listening "$port"
   done
   [ "$copies" = 1 ] || await "Redis' replication" "redis-$primary" has_both_replicas "$primary"
-  start_tier redis $((base + redis_tier_offset)) "$primary"
+  start_tier redis redis $((base + redis_tier_offset)) "$host:$primary"
 }
 
 has_both_replicas() { # port
@@ -184,7 +190,7 @@ CONF
   start_server 1
   [ "$copies" = 1 ] || start_standbys "$primary" "$data"
   cd "$root" || exit
-  start_tier postgresql $((base + postgresql_tier_offset)) "$primary"
+  start_tier postgresql postgresql $((base + postgresql_tier_offset)) "$host:$primary"
 }
 
 start_standbys() { # the primary's port, the directory of all servers
@@ -231,6 +237,7 @@ roots_of() { # system
 stop_systems() {
   local system pid standby
   [ -n "$work" ] || return 0
+  [ ! -e "$work/patroni" ] || stop_patroni
   for system in ${children[@]+"${!children[@]}"}; do
     for pid in ${children[$system]}; do ! is_child "$pid" || kill -TERM "$pid"; done
   done

@@ -14,14 +14,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Prints the runs of {@code compare.sh} as a table. An input line with a # is a note, and every
- * other line is one benchmark run.
+ * Prints the runs of {@code compare.sh} as a table. An input line with a # is a note, one that
+ * begins with "checked" is an {@link OrderCheck}, and every other line is one benchmark run.
  */
 @Command(
     name = "comparison",
     mixinStandardHelpOptions = true,
     description = "Print the result of benchmark/compare.sh as a table.",
-    footer = "Exit codes: 0 all figures are valid, 3 some are not, because requests failed.")
+    footer =
+        "Exit codes: 0 all figures are valid, 3 some are not, because requests failed or orders are missing.")
 public final class ComparisonMain implements Callable<Integer> {
   private static final int NOT_VALID = 3;
   private static final String NOTE = "#";
@@ -32,7 +33,8 @@ public final class ComparisonMain implements Callable<Integer> {
   @Option(names = "--json", paramLabel = "FILE", description = "Also write everything as JSON.")
   private Path output;
 
-  private record Report(List<String> notes, Comparison comparison, List<Measurement> runs) {}
+  private record Report(
+      List<String> notes, Comparison comparison, List<OrderCheck> checks, List<Measurement> runs) {}
 
   public static void main(String[] args) {
     System.exit(new CommandLine(new ComparisonMain()).execute(args));
@@ -48,7 +50,9 @@ public final class ComparisonMain implements Callable<Integer> {
             .toList();
     List<Measurement> runs =
         lines.stream()
-            .filter(line -> !line.startsWith(NOTE) && !line.isBlank())
+            .filter(
+                line ->
+                    !line.startsWith(NOTE) && !line.startsWith(OrderCheck.WORD) && !line.isBlank())
             .map(Measurement::parse)
             .toList();
     if (runs.isEmpty()) {
@@ -56,11 +60,19 @@ public final class ComparisonMain implements Callable<Integer> {
       return CommandLine.ExitCode.SOFTWARE;
     }
     Comparison comparison = Comparison.of(runs);
+    List<OrderCheck> checks =
+        lines.stream()
+            .filter(line -> line.startsWith(OrderCheck.WORD))
+            .map(OrderCheck::parse)
+            .toList();
     print(notes, runs, comparison);
+    checks.forEach(check -> System.out.println(check.text()));
     if (output != null) {
-      Files.write(output, Json.bytes(new Report(notes, comparison, runs)));
+      Files.write(output, Json.bytes(new Report(notes, comparison, checks, runs)));
     }
-    return comparison.isValid() ? 0 : NOT_VALID;
+    return comparison.isValid() && checks.stream().allMatch(check -> check.missing() == 0)
+        ? 0
+        : NOT_VALID;
   }
 
   private static void print(List<String> notes, List<Measurement> runs, Comparison comparison) {

@@ -39,10 +39,17 @@ final class ComparisonText {
           ratio(row.throughputRatio()),
           ratio(row.p99Ratio()),
           ratio(row.cpuRatio()),
-          row.valid() ? "" : number("INVALID: %,d errors", row.errors()));
+          remarks(row));
       above = row;
     }
     return text.toString();
+  }
+
+  private static String remarks(Comparison.Row row) {
+    return (row.valid() ? "" : number("INVALID: %,d errors ", row.errors()))
+        + (row.ordersOnOneDisk() == 0
+            ? ""
+            : number("not counted: %,d orders on one disk", row.ordersOnOneDisk()));
   }
 
   private static String ratio(MedianAndRange ratio) {

@@ -22,8 +22,6 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     description = "Place orders for some customers, read one of each back, and list the customers.")
 public final class CreateTestCustomersMain implements Callable<Integer> {
-  private static final int AT_ONCE = 32;
-
   @Option(names = "--url", required = true, description = "The system's base URL.")
   private URI url;
 
@@ -64,13 +62,14 @@ public final class CreateTestCustomersMain implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    SetupRequests calls = new SetupRequests(url, Files.readString(body).strip(), copies > 1);
+    SetupRequests calls = new SetupRequests(url);
+    String order = Files.readString(body).strip();
     List<String> lines = new ArrayList<>();
-    ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
+    ExecutorService threads = Executors.newFixedThreadPool(SetupRequests.AT_ONCE);
     try {
       List<Future<Customer>> made = new ArrayList<>();
       for (Customer customer : customers()) {
-        made.add(threads.submit(() -> calls.withOrders(customer, orders)));
+        made.add(threads.submit(() -> calls.withOrders(customer, orders, order, copies > 1)));
       }
       for (Future<Customer> customer : made) {
         lines.add(customer.get().toString());

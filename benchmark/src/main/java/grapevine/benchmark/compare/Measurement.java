@@ -3,6 +3,9 @@ package grapevine.benchmark.compare;
 /**
  * One run of the load against one system. The CPU time is the sum over all processes of the
  * measured system.
+ *
+ * @param requests those that succeeded, without the orders on one disk
+ * @param ordersOnOneDisk orders whose answer confirmed one disk, where two were needed
  */
 record Measurement(
     int round,
@@ -14,10 +17,11 @@ record Measurement(
     double p50Millis,
     double p99Millis,
     long errors,
+    long ordersOnOneDisk,
     double cpuSeconds,
     double idleSystemsCpuShare,
     double othersCpuShare) {
-  private static final int FIELDS = 12;
+  private static final int FIELDS = 13;
 
   /** Reads a line with the fields in the sequence above, separated by spaces. */
   static Measurement parse(String line) {
@@ -35,9 +39,10 @@ record Measurement(
         Double.parseDouble(fields[6]),
         Double.parseDouble(fields[7]),
         Long.parseLong(fields[8]),
-        Double.parseDouble(fields[9]),
+        Long.parseLong(fields[9]),
         Double.parseDouble(fields[10]),
-        Double.parseDouble(fields[11]));
+        Double.parseDouble(fields[11]),
+        Double.parseDouble(fields[12]));
   }
 
   double requestsPerSecond() {

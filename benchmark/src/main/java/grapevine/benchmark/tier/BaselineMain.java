@@ -1,6 +1,7 @@
 package grapevine.benchmark.tier;
 
 import grapevine.common.HostPort;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine;
@@ -32,8 +33,10 @@ public final class BaselineMain implements Callable<Integer> {
       names = "--store",
       required = true,
       paramLabel = "HOST:PORT",
-      description = "Address of the store's primary.")
-  private HostPort address;
+      split = ",",
+      description =
+          "Address of the store's server. Of several PostgreSQL servers, it finds the primary.")
+  private List<HostPort> addresses;
 
   @Option(
       names = "--copies",
@@ -59,8 +62,8 @@ public final class BaselineMain implements Callable<Integer> {
 
   private OrderStore open() {
     return switch (kind) {
-      case redis -> new RedisOrders(address, BaselineOrderService.WORKERS, copies > 1);
-      case postgresql -> new PostgresOrders(address, BaselineOrderService.WORKERS);
+      case redis -> new RedisOrders(addresses.get(0), BaselineOrderService.WORKERS, copies > 1);
+      case postgresql -> new PostgresOrders(addresses, BaselineOrderService.WORKERS);
     };
   }
 }

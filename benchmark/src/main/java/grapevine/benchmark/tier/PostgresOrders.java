@@ -9,7 +9,9 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Stores each order in a row. PostgreSQL's synchronous_commit setting decides when a write is
@@ -22,9 +24,15 @@ final class PostgresOrders implements OrderStore {
 
   private final HikariDataSource pool;
 
-  PostgresOrders(HostPort address, int connections) {
+  PostgresOrders(List<HostPort> addresses, int connections) {
     HikariConfig config = new HikariConfig();
-    config.setJdbcUrl("jdbc:postgresql://" + address + "/postgres?user=postgres");
+    String servers = addresses.stream().map(HostPort::toString).collect(Collectors.joining(","));
+    config.setJdbcUrl("jdbc:postgresql://" + servers + "/postgres?user=postgres");
+    if (addresses.size() > 1) {
+      config.addDataSourceProperty("targetServerType", "primary");
+      // Otherwise the driver would take a promoted server for a standby for up to ten seconds.
+      config.addDataSourceProperty("hostRecheckSeconds", "0");
+    }
     // Makes the server prepare each statement at its first use.
     config.addDataSourceProperty("prepareThreshold", "1");
     config.addDataSourceProperty("socketTimeout", "5");
@@ -78,6 +86,12 @@ final class PostgresOrders implements OrderStore {
   private void createTable() {
     try (Connection connection = pool.getConnection();
         Statement create = connection.createStatement()) {
+      try (ResultSet isStandby = create.executeQuery("select pg_is_in_recovery()")) {
+        // A standby has the primary's table, and refuses to create any.
+        if (isStandby.next() && isStandby.getBoolean(1)) {
+          return;
+        }
+      }
       create.execute(
           "create table if not exists ord(id bigserial primary key, customer int, body jsonb)");
       create.execute("create index if not exists ord_of_customer on ord(customer, id desc)");

@@ -15,7 +15,8 @@ class MeasureScriptTest {
   void every_run_has_a_number_of_its_own_for_its_keys(@TempDir Path work) throws Exception {
     String threeRuns =
         """
-        work=$1 here=compare
+        work=$1 here=compare copies=3
+        declare -A children
         . compare/measure.sh
         url_of() { echo unused; }
         wrk() { echo "${*: -1}" >>"$work/numbers"; }

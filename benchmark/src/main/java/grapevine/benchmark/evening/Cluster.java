@@ -178,6 +178,17 @@ abstract class Cluster implements AutoCloseable {
     delete(database);
   }
 
+  /** Restores a backup that has no list of erasures, and keeps the prepared logins valid. */
+  void runRestore(Path backup, Object... options) throws IOException {
+    List<Object> arguments = new ArrayList<>(List.of("restore", backup));
+    arguments.addAll(List.of(options));
+    // The clone of --before may be a release that knows neither option.
+    if (Files.readString(clone.resolve("CHANGELOG.md")).contains("--no-erasure-list")) {
+      arguments.addAll(List.of("--no-erasure-list", "--restore-id", StreamSubscribers.RESTORE_ID));
+    }
+    run(script("grapevine", arguments.toArray()));
+  }
+
   ProcessBuilder script(String name, Object... arguments) {
     ProcessBuilder script = command(clone.resolve(name), arguments);
     // The demo would give up its speed under load for a quicker start.

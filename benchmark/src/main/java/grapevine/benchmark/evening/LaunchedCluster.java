@@ -42,16 +42,7 @@ final class LaunchedCluster extends Cluster {
   void restore(Path backup, DataSetSizes sizes, Path work) throws IOException {
     Report.say("restoring that for three replica managers");
     Path restored = work.resolve("restored");
-    run(
-        script(
-            "grapevine",
-            "restore",
-            backup,
-            "--data",
-            restored,
-            "--no-erasure-list",
-            "--restore-id",
-            StreamSubscribers.RESTORE_ID));
+    runRestore(backup, "--data", restored);
     for (String name : List.of("rm1", "rm2", "rm3", "cluster.conf")) {
       Files.move(restored.resolve(name), data.resolve(name));
     }

@@ -67,20 +67,7 @@ final class ServeMachines extends Cluster {
     // Only its owner can read a temporary file.
     Path key = Files.createTempFile(work, "cluster", ".key");
     Files.writeString(key, UUID.randomUUID() + "-" + UUID.randomUUID());
-    run(
-        script(
-            "grapevine",
-            "restore",
-            backup,
-            "--data",
-            first(),
-            "--replicas",
-            1,
-            "--no-erasure-list",
-            "--restore-id",
-            StreamSubscribers.RESTORE_ID,
-            "--cluster-key",
-            key));
+    runRestore(backup, "--data", first(), "--replicas", 1, "--cluster-key", key);
   }
 
   /** Where the data must be before the start. The other machines copy it when they join. */

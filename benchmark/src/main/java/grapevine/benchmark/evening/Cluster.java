@@ -104,7 +104,10 @@ abstract class Cluster implements AutoCloseable {
     useUp();
     standIn =
         new StripeStandInProcess(
-            data, port + STAND_IN_PORT_OFFSET, plannedFrontEnds(port, frontEnds));
+            isPreviousRelease() ? "sk_test_" : "sk_live_standin_",
+            data,
+            port + STAND_IN_PORT_OFFSET,
+            plannedFrontEnds(port, frontEnds));
     return standIn;
   }
 
@@ -182,11 +185,15 @@ abstract class Cluster implements AutoCloseable {
   void runRestore(Path backup, Object... options) throws IOException {
     List<Object> arguments = new ArrayList<>(List.of("restore", backup));
     arguments.addAll(List.of(options));
-    // The clone of --before may be a release that knows neither option.
-    if (Files.readString(clone.resolve("CHANGELOG.md")).contains("--no-erasure-list")) {
+    if (!isPreviousRelease()) {
       arguments.addAll(List.of("--no-erasure-list", "--restore-id", StreamSubscribers.RESTORE_ID));
     }
     run(script("grapevine", arguments.toArray()));
+  }
+
+  /** Release 0.8.0 knows fewer options of a restore, and sends a live key only to Stripe itself. */
+  private boolean isPreviousRelease() throws IOException {
+    return !Files.readString(clone.resolve("CHANGELOG.md")).contains("\n## 0.9.0");
   }
 
   ProcessBuilder script(String name, Object... arguments) {

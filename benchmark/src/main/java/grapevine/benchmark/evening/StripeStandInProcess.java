@@ -20,7 +20,7 @@ import okhttp3.Response;
 /** Runs the Stripe stand-in as a separate process, so that its CPU time can be measured. */
 final class StripeStandInProcess implements AutoCloseable {
   final FrontEndAddress address;
-  private final String key = secret("sk_live_standin_");
+  private final String key;
   private final Path keyFile;
   private final Path secretFile;
   private final Process process;
@@ -30,8 +30,9 @@ final class StripeStandInProcess implements AutoCloseable {
    *
    * @param directory gets the files with its secrets
    */
-  StripeStandInProcess(Path directory, int port, List<FrontEndAddress> frontEnds)
+  StripeStandInProcess(String keyPrefix, Path directory, int port, List<FrontEndAddress> frontEnds)
       throws IOException {
+    key = secret(keyPrefix);
     address = FrontEndAddress.parse("http://127.0.0.1:" + port);
     keyFile = Files.writeString(directory.resolve("evening-stripe.key"), key);
     secretFile = Files.writeString(directory.resolve("evening-stripe.secret"), secret("whsec_"));

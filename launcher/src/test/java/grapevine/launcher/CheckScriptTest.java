@@ -26,7 +26,7 @@ class CheckScriptTest {
     assertThat(plan("stripe/src/main/java/grapevine/stripe/StripeProvider.java"))
         .contains("format: benchmark browser client frontend replica serve stripe\n")
         .contains("slow tests: benchmark client frontend replica serve stripe\n");
-    assertThat(plan("api/pom.xml")).contains("slow tests: api client serve\n");
+    assertThat(plan("api/pom.xml")).contains("slow tests: api benchmark client serve\n");
   }
 
   @Test

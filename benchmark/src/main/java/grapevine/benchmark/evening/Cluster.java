@@ -191,9 +191,9 @@ abstract class Cluster implements AutoCloseable {
     run(script("grapevine", arguments.toArray()));
   }
 
-  /** Release 0.8.0 knows fewer options of a restore, and sends a live key only to Stripe itself. */
+  /** It knows fewer options of a restore, and sends a live key only to Stripe itself. */
   private boolean isPreviousRelease() throws IOException {
-    return !Files.readString(clone.resolve("CHANGELOG.md")).contains("\n## 0.9.0");
+    return !Files.readString(clone.resolve("CHANGELOG.md")).contains("--no-erasure-list");
   }
 
   ProcessBuilder script(String name, Object... arguments) {

@@ -17,6 +17,8 @@ import grapevine.protocol.Update;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The real outbox, as the only member of a fake cluster runs it. It works on the test's thread. */
 public final class FakeOutbox {
@@ -24,6 +26,7 @@ public final class FakeOutbox {
   private static final MemberId ME = SharedState.ELSEWHERE;
 
   private static final int LOOKS_MAX = 10_000;
+  private static final Logger LOG = LoggerFactory.getLogger(FakeOutbox.class);
 
   /** The standard ones, but all is saved at once, because the clock of a test stands still. */
   static final OutboxSettings AT_ONCE =
@@ -93,6 +96,10 @@ public final class FakeOutbox {
     // What a performer throws fails the test.
     AttemptResult attempt =
         performers.byKind().get(action.task().kind()).perform(action, state, nowMillis.getAsLong());
+    if (attempt.note() != null) {
+      // Otherwise a call that has timed out would show only as a wrong state, many steps later.
+      LOG.info("{} ended as {}: {}", action.task().id(), attempt.ending(), attempt.note());
+    }
     var performed = new OutboxInput.Performed(nowMillis.getAsLong(), action, attempt);
     outbox.step(performed);
     return performed;

@@ -6,6 +6,7 @@ import com.google.i18n.phonenumbers.PhoneNumberUtil;
 import com.google.i18n.phonenumbers.PhoneNumberUtil.Leniency;
 import com.google.i18n.phonenumbers.PhoneNumberUtil.PhoneNumberFormat;
 import com.google.i18n.phonenumbers.PhoneNumberUtil.PhoneNumberType;
+import com.google.i18n.phonenumbers.PhoneNumberUtil.ValidationResult;
 import com.google.i18n.phonenumbers.Phonenumber.PhoneNumber;
 import com.google.i18n.phonenumbers.Phonenumber.PhoneNumber.CountryCodeSource;
 import grapevine.common.region.Region;
@@ -63,7 +64,8 @@ public final class PhoneNumbers {
 
   /**
    * The {@link #digits} of each number in a text such as "02 555 01 23 / 0471 22 33 44", without
-   * extensions. Any other text counts as one number.
+   * extensions. Any other text counts as one number, and so does one with an unassigned number.
+   * Stored ids are made of these digits, so they cannot change; see {@link #canonicalOfEach}.
    */
   public static List<String> digitsOfEach(String typed, Region region) {
     PhoneNumberUtil numbers = PhoneNumberUtil.getInstance();
@@ -87,6 +89,28 @@ public final class PhoneNumbers {
         .or(() -> firstNumber(typed, region))
         .map(number -> digits(numbers.format(number, PhoneNumberFormat.E164), region))
         .orElseGet(() -> digits(typed, region));
+  }
+
+  /**
+   * The digits of each number in a text, spelt as by {@link #canonical}. A number needs a complete
+   * length, but need not be assigned. A text without such a number counts as one number.
+   */
+  public static List<String> canonicalOfEach(String typed, Region region) {
+    PhoneNumberUtil numbers = PhoneNumberUtil.getInstance();
+    List<PhoneNumber> found = new ArrayList<>();
+    wholeNumber(typed, region).ifPresent(found::add);
+    if (found.isEmpty()) {
+      numbers
+          .findNumbers(typed, region.country(), Leniency.POSSIBLE, MATCH_TRIES_MAX)
+          .forEach(match -> found.add(match.number()));
+    }
+    // An area code on its own has the length of a local number, and many customers share it.
+    found.removeIf(it -> numbers.isPossibleNumberWithReason(it) != ValidationResult.IS_POSSIBLE);
+    return found.isEmpty()
+        ? List.of(digits(typed, region))
+        : found.stream()
+            .map(number -> digits(numbers.format(number, PhoneNumberFormat.E164), region))
+            .toList();
   }
 
   /**

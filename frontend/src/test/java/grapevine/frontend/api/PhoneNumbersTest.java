@@ -61,6 +61,18 @@ class PhoneNumbersTest {
   }
 
   @Test
+  void the_digits_of_stored_ids_never_change() {
+    assertThat(PhoneNumbers.digitsOfEach("07700 900305 ext 12", in("GB")))
+        .containsExactly("0770090030512");
+  }
+
+  @Test
+  void an_area_code_on_its_own_is_no_number() {
+    assertThat(PhoneNumbers.canonicalOfEach("07700 900305 01632 960306", in("GB")))
+        .noneMatch(digits -> digits.length() < 10);
+  }
+
+  @Test
   void any_other_text_stays_as_it_is() {
     assertThat(List.of("+49 30 901820", "Ada", "+31 6 1234 5678 or 020", "......", "1012"))
         .allMatch(typed -> PhoneNumbers.national(typed, in("NL")).equals(typed));

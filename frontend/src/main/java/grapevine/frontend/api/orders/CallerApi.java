@@ -53,15 +53,17 @@ record CallerApi(ClusterEndpointWrapper calls, CallerIds callers) {
   private CompletableFuture<Reply> find(ApiCallContext call) {
     Request request = call.body(Request.class);
     String caller =
-        callers.ofNumbers(request.phone, call.region()).stream()
-            .findFirst()
+        callers
+            .soughtIdOf(request.phone, call.region())
             .orElseThrow(
                 () -> ProblemCode.FIELD_INVALID.refusedAt("/phone", "phone has no digits."));
+    String customerId = callers.storedIdOf(request.phone, call.region()).orElse(caller);
     String sought = CallerIds.searchTextOf(request.phone, call.region());
     Matches found = new Matches(call, request.restaurantId, caller);
     return CallerPermissions.require(call, Permission.COOK, request.restaurantId)
         // An index has the number's telephone orders, however old they are.
-        .thenCompose(allowed -> call.ask(new OrderQuery.ListOrders(caller, Query.MAX_LIMIT, null)))
+        .thenCompose(
+            allowed -> call.ask(new OrderQuery.ListOrders(customerId, Query.MAX_LIMIT, null)))
         .thenAccept(seen -> found.add(seen.answer().page(), seen.durability()))
         .thenCompose(
             done -> new PastOrders(call, request.restaurantId).search(sought, null, null, found))
@@ -107,7 +109,7 @@ record CallerApi(ClusterEndpointWrapper calls, CallerIds callers) {
       List<Order> own =
           page.items().stream()
               .filter(order -> order.restaurantId().equals(restaurantId))
-              .filter(order -> callers.allOf(order.deliverTo(), call.region()).contains(caller))
+              .filter(order -> callers.hasNumber(order.deliverTo(), caller, call.region()))
               .map(OrderFieldVisibility.KITCHEN::show)
               .toList();
       own.forEach(order -> orders.add(OrderResponse.of(order, durability)));

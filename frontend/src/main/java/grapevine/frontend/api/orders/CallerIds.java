@@ -8,6 +8,7 @@ import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.text.SearchTerm;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,7 @@ record CallerIds(GuestIdSigner guests) {
    * they are too few to be searched as a telephone number.
    */
   static String searchTextOf(String typed, Region region) {
-    String digits = PhoneNumbers.digitsOfEach(typed, region).get(0);
+    String digits = PhoneNumbers.canonicalOfEach(typed, region).get(0);
     String last = digits.substring(Math.max(0, digits.length() - NATIONAL_DIGITS));
     String significant = last.replaceFirst("^0+", "");
     return significant.length() < SearchTerm.PHONE_DIGITS_MIN
@@ -34,7 +35,14 @@ record CallerIds(GuestIdSigner guests) {
 
   /** The id of the first number. Empty without one. */
   Optional<String> of(@Nullable DeliverTo customer, Region region) {
-    return allOf(customer, region).stream().findFirst();
+    return customer == null || customer.phone() == null
+        ? Optional.empty()
+        : storedIdOf(customer.phone(), region);
+  }
+
+  /** The customer id of a telephone order that was entered with this text as its number. */
+  Optional<String> storedIdOf(String typed, Region region) {
+    return idsOf(PhoneNumbers.digitsOfEach(typed, region)).findFirst();
   }
 
   /**
@@ -47,17 +55,21 @@ record CallerIds(GuestIdSigner guests) {
         : idOf(PhoneNumbers.canonical(customer.phone(), region));
   }
 
-  /** One for each of the customer's numbers. */
-  List<String> allOf(@Nullable DeliverTo customer, Region region) {
-    return customer == null || customer.phone() == null
-        ? List.of()
-        : ofNumbers(customer.phone(), region);
+  /** The id that a lookup of this text seeks: that of its first number. It is never stored. */
+  Optional<String> soughtIdOf(String typed, Region region) {
+    return idsOf(PhoneNumbers.canonicalOfEach(typed, region)).findFirst();
   }
 
-  List<String> ofNumbers(String typed, Region region) {
-    return PhoneNumbers.digitsOfEach(typed, region).stream()
-        .flatMap(digits -> idOf(digits).stream())
-        .toList();
+  /** Whether any of the customer's numbers has the id that {@link #soughtIdOf} has given. */
+  boolean hasNumber(@Nullable DeliverTo customer, String soughtId, Region region) {
+    String phone = customer == null ? null : customer.phone();
+    return phone != null
+        && (idsOf(PhoneNumbers.canonicalOfEach(phone, region)).anyMatch(soughtId::equals)
+            || idsOf(PhoneNumbers.digitsOfEach(phone, region)).anyMatch(soughtId::equals));
+  }
+
+  private Stream<String> idsOf(List<String> numbers) {
+    return numbers.stream().flatMap(digits -> idOf(digits).stream());
   }
 
   private Optional<String> idOf(String digits) {

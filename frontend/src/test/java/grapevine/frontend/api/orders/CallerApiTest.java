@@ -11,10 +11,13 @@ import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Shop;
 import grapevine.ordering.accounts.Role;
 import java.time.DayOfWeek;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A telephone number brings back what one restaurant knows of its regular. */
 @NullMarked
@@ -43,6 +46,27 @@ class CallerApiTest {
     assertThat(known.at("/lastDelivery/deliverTo/line1").asText()).isEqualTo("1 Stockton Road");
     assertThat(known.at("/basket/request/lines")).hasSize(2);
     assertThat(done(find(shop, "07700 900124", shop.owner()))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "07700 900305 ext 12",
+        "+44 7700 900305 x12",
+        "01632 960306 or 07700 900305",
+        "0191 334 2000 / 07700 900305",
+        "07700 900305, 01632 960306",
+        "mobile 07700 900305, after 6"
+      })
+  void a_number_is_found_whatever_was_written_around_it(String written) {
+    String id = ring(shop.basket(pie), written);
+
+    for (String phone : List.of("07700900305", "+447700900305", "07700 900305 ext 7", written)) {
+      assertThat(done(find(shop, phone, shop.owner())).at("/lastOrder/id").asText())
+          .as(phone)
+          .isEqualTo(id);
+    }
+    assertThat(done(find(shop, "07700 900304 ext 12", shop.owner()))).isEmpty();
   }
 
   @Test
@@ -83,7 +107,11 @@ class CallerApiTest {
   }
 
   private String ring(ObjectNode basket) {
-    basket.putObject("deliverTo").put("name", "Ann Lee").put("phone", "07700900123");
+    return ring(basket, "07700900123");
+  }
+
+  private String ring(ObjectNode basket, String phone) {
+    basket.putObject("deliverTo").put("name", "Ann Lee").put("phone", phone);
     return done(shop.post("/v1/telephone-orders", basket.toString(), shop.owner()))
         .path("id")
         .asText();

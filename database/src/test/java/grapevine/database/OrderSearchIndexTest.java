@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.ByteSearch;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.ErasedValues;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Role;
@@ -141,6 +142,24 @@ class OrderSearchIndexTest {
 
     index();
     assertThat(found("zoe tiramisu")).containsExactly(Samples.orderId("zoe"));
+  }
+
+  @Test
+  void the_office_finds_the_details_of_an_amendment_until_they_are_erased() {
+    member.fill(5, FeatureLevel.KNOWN);
+    member.take("moved", amendment(ERASED + 0, ZOE));
+    member.commit();
+    List<String> texts = List.of("zoe", "9 quay", "0191 334 2000", "zoe " + numberOf(ERASED + 0));
+    List<String> amended = List.of(Samples.orderId(ERASED + 0));
+    assertThat(texts).allMatch(text -> foundByOffice(text).equals(amended));
+
+    index();
+    assertThat(texts).allMatch(text -> foundByOffice(text).equals(amended));
+
+    member.erase();
+    index();
+    assertThat(texts).allMatch(text -> foundByOffice(text).isEmpty());
+    assertThat(foundByOffice(ErasedValues.TEXT)).isEmpty();
   }
 
   @Test
@@ -346,6 +365,13 @@ class OrderSearchIndexTest {
 
   private List<String> found(String text) {
     return ids(page(text, null));
+  }
+
+  private List<String> foundByOffice(String text) {
+    try (QueryReader reader = member.database.newReader()) {
+      OfficeQuery.SearchOrders search = new OfficeQuery.SearchOrders(text, "r1", 0, null);
+      return ids(((OfficeQuery.OrderResults) Samples.answer(reader, search)).page());
+    }
   }
 
   private static List<String> ids(OrderPage page) {

@@ -69,6 +69,12 @@ public final class OrderSearchEntry {
     return new OrderSearchEntry(order, keys);
   }
 
+  /** Empty if the row is no amendment. */
+  public static Optional<AmendOrder> amendmentIn(OperationRow row) {
+    // Few events are amendments, and this is much quicker than parsing them all.
+    return row.mentions("amend-order") ? row.as(AmendOrder.class) : Optional.empty();
+  }
+
   /** The key that all entries of a restaurant's list of orders have. */
   static int keyOfList(long list) {
     return SearchKeys.ofWhole("/list/" + list);
@@ -117,11 +123,6 @@ public final class OrderSearchEntry {
           return entries;
         };
     return !candidates(sought, thisEntryWith).isEmpty();
-  }
-
-  private static Optional<AmendOrder> amendmentIn(OperationRow row) {
-    // Few events are amendments, and this is much quicker than parsing them all.
-    return row.mentions("amend-order") ? row.as(AmendOrder.class) : Optional.empty();
   }
 
   private static void addKeysOf(CallId id, PlaceOrder order, IntConsumer keys) {

@@ -3,6 +3,7 @@ package grapevine.ordering.text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -14,7 +15,9 @@ public final class SearchTerm {
   /** Fewer digits can be anything. */
   public static final int PHONE_DIGITS_MIN = 4;
 
-  private static final Pattern PHONE = Pattern.compile("[\\p{Nd} ()+./\u30fc-]+");
+  /** Japanese keyboards type a long vowel mark, which counts as a letter, for a dash. */
+  private static final Pattern LETTERS = Pattern.compile("[\\p{L}&&[^\u30fc]]+");
+
   private static final Pattern SEPARATORS = Pattern.compile("[ ;\u3012-]");
   private static final Pattern UNHEARD = Pattern.compile("['.,]");
 
@@ -29,11 +32,16 @@ public final class SearchTerm {
 
   private final List<String> words;
   private final List<String> phones;
+
+  /** Such as "ext" or "or". The digits count as a phone number only if it has these words too. */
+  private final List<String> wordsInPhone;
+
   private final String postcode;
 
   public SearchTerm(String typed) {
     this.words = List.of(heard(typed).split(" "));
     this.phones = phones(TextCleaner.narrow(typed));
+    this.wordsInPhone = LETTERS.matcher(heard(typed)).results().map(MatchResult::group).toList();
     this.postcode = compact(heard(typed));
   }
 
@@ -44,7 +52,7 @@ public final class SearchTerm {
    * @param place a postcode in canonical spelling; null if there is none
    */
   public boolean matches(String text, String phone, String place) {
-    if (phone != null && phones.stream().anyMatch(number -> digits(phone).contains(number))) {
+    if (phone != null && matchesPhone(phone)) {
       return true;
     }
     if (place != null && partsOf(place).anyMatch(postcode::equals)) {
@@ -88,6 +96,11 @@ public final class SearchTerm {
     }
   }
 
+  private boolean matchesPhone(String phone) {
+    return phones.stream().anyMatch(number -> digits(phone).contains(number))
+        && wordsInPhone.stream().allMatch(word -> heard(phone).contains(word));
+  }
+
   private static Stream<String> partsOf(String place) {
     return Stream.of(place.split(", ", -1)).map(part -> compact(heard(part)));
   }
@@ -115,7 +128,7 @@ public final class SearchTerm {
    * its place. The front end has taken that code out of what was typed.
    */
   private static List<String> phones(String typed) {
-    String digits = PHONE.matcher(typed).matches() ? digits(typed) : "";
+    String digits = digits(typed);
     String national = digits.startsWith("0") ? digits.substring(1) : digits;
     return Stream.of(digits, national).filter(each -> each.length() >= PHONE_DIGITS_MIN).toList();
   }

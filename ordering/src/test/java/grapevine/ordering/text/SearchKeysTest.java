@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class SearchKeysTest {
   private static final String TEXT =
       "KD 471 Zo\u00eb O'Neill-Li \u738b\u82b3\u82b3 12 St. Mary's Road Caf\u00e9 1664";
-  private static final String PHONE = "+44 (191) 334-2000 / \u0660\u0666 12 34 56 78";
+  private static final String PHONE =
+      "+44 (191) 334-2000 / \u0660\u0666 12 34 56 78 ext. 12 or 0777";
   private static final String PLACE = "Old Town, DH1 3LE";
 
   @Test

@@ -25,6 +25,16 @@ class SearchTermTest {
   }
 
   @Test
+  void words_beside_a_phone_number_must_be_in_the_stored_number_too() {
+    String stored = "07700 900305 ext 12";
+
+    assertThat(List.of(stored, "07700900305 EXT. 12", "900305 ext"))
+        .allMatch(typed -> new SearchTerm(typed).matches("Ada", stored, null));
+    assertThat(List.of("07700 900305 ext 13", "9003 High Street", "ext 12", "ext"))
+        .noneMatch(typed -> new SearchTerm(typed).matches("Ada", stored, null));
+  }
+
+  @Test
   void names_and_streets_are_found_in_any_script() {
     String text = "Γιώργος Ёлкин, 東京都 ｻｸﾗ, شارع النيل, İstiklal";
 

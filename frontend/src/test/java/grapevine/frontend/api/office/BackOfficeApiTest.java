@@ -52,6 +52,45 @@ class BackOfficeApiTest {
   }
 
   @Test
+  void an_amended_order_is_found_by_its_present_and_its_earlier_details() {
+    frontEnd.cluster().raiseLevel();
+    String id = deliver(shop, pie, "Ann Lee", "07700 900301").path("id").asText();
+    deliver(shop, pie, "Bob Ray", "0191 496 0000");
+    shop.work(id, "accept");
+    amend(id, "Cy Moss", "07700 900302", "4 Kiln Way");
+    amend(id, "Di Frost", "07700 900303", "9 Quay Side");
+
+    for (String said :
+        List.of("di frost", "07700 900303", "9 quay", "frost dh1", "cy moss", "ann lee", "0301")) {
+      assertThat(all("orders?q=" + encoded(said), "id")).as(said).containsExactly(id);
+    }
+    assertThat(all("orders?q=" + encoded("ann frost"), "id")).isEmpty();
+  }
+
+  @Test
+  void a_pasted_number_finds_its_order_in_the_office_and_in_the_kitchen() {
+    for (String phone :
+        List.of(
+            "07700 900305 ext 12",
+            "01632 960306 or 07700 900306",
+            "+44 7700 900307 x3",
+            "07700 900308, 01632 960308",
+            "07700\u2013900309")) {
+      String id = deliver(shop, pie, "Ann", phone).path("id").asText();
+
+      assertThat(all("orders?q=" + encoded(phone), "id")).as(phone).containsExactly(id);
+      JsonNode inKitchen =
+          done(
+              frontEnd.get(
+                  "/v1/restaurants/" + shop.id() + "/orders/search?q=" + encoded(phone),
+                  "Authorization",
+                  shop.owner()));
+      assertThat(inKitchen.path("items")).as(phone).hasSize(1);
+      assertThat(inKitchen.at("/items/0/id").asText()).isEqualTo(id);
+    }
+  }
+
+  @Test
   void a_search_goes_back_as_many_days_as_asked_but_an_id_always_finds() {
     String id = deliver(shop, pie, "Ann", "07700 900123").path("id").asText();
     frontEnd.skipMillis(TimeUnit.HOURS.toMillis(25));
@@ -279,5 +318,12 @@ class BackOfficeApiTest {
 
   private static String encoded(String text) {
     return URLEncoder.encode(text, StandardCharsets.UTF_8);
+  }
+
+  private void amend(String id, String name, String phone, String street) {
+    String body =
+        "{\"deliverTo\":{\"name\":\"%s\",\"phone\":\"%s\",\"line1\":\"%s\"},\"postcode\":\"DH1 3LE\"}"
+            .formatted(name, phone, street);
+    done(shop.post("/v1/orders/" + id + "/amend", body, shop.owner()));
   }
 }

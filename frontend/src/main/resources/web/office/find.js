@@ -24,7 +24,7 @@ const PERIODS = new Map([
 /** With a restaurant's id, it searches only that restaurant's orders. */
 export function searchBox(id = '', text = '', days = '1') {
   const said = field(t('Search for'), {id: 'q', type: 'search', value: text, maxlength: 100, autocomplete: 'off'},
-    t('An order or receipt number, name, phone number or postcode.'));
+    t('An order or receipt number, name, street, phone number or postcode.'));
   const find = () => go(address('find', id, {q: said.input.value.trim(), days: period.input.value}));
   const period = select(t('Orders from the last'), [...PERIODS].map(([value, [label]]) => [value, label]), days, null, {id: 'days'});
   return h('form', {class: 'panel editor', role: 'search', onsubmit: submitted(find)},

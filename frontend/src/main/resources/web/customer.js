@@ -134,7 +134,8 @@ start(main, {
 }, 'Grapevine', served);
 
 onSession((me, why) => {
-  if (why && ['orders', 'order', 'favourites', 'account'].includes(place().name)) {
-    go(why === 'expired' ? address('account') : location.hash);
+  const {name, argument} = place();
+  if (why && ['orders', 'order', 'favourites', 'account'].includes(name)) {
+    go(why === 'expired' && name !== 'account' ? address('account', '', {order: name === 'order' && argument}) : location.hash);
   }
 });

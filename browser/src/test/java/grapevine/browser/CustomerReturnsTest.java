@@ -111,6 +111,41 @@ class CustomerReturnsTest {
     browser.awaitShown("No orders yet");
   }
 
+  @Test
+  void a_customer_whose_login_ended_returns_to_the_order_after_logging_in() {
+    String order = watchUntilTheLoginEnds("Cleo");
+    browser.type("input[name=name]", "Cleo");
+    browser.type("input[name=password]", Workers.PASSWORD);
+    browser.click("//button[.='Log in']");
+    browser.awaitText("aside", "Nut allergy");
+    assertThat(browser.url()).endsWith("#/order/" + order);
+  }
+
+  @Test
+  void a_login_in_another_tab_also_brings_the_order_back() {
+    String order = watchUntilTheLoginEnds("Dora");
+    String first = browser.driver().getWindowHandle();
+    browser.newTab();
+    enter("Dora", "Log in");
+    browser.awaitText("h1", "Your orders");
+    browser.toTab(first);
+    browser.awaitText("aside", "Nut allergy");
+    assertThat(browser.url()).endsWith("#/order/" + order);
+  }
+
+  private String watchUntilTheLoginEnds(String name) {
+    Workers.account(home, name, "CUSTOMER");
+    String order = Workers.order(home, Workers.session(home, name), "Nut allergy");
+    enter(name, "Log in");
+    browser.click("#orders a[href*='" + order + "']");
+    browser.awaitText("aside", "Nut allergy");
+    Object session =
+        browser.run("return JSON.parse(localStorage.getItem('grapevine.session')).session");
+    Customer.send("DELETE", home + "/v1/sessions", "", "Authorization", "Bearer " + session);
+    browser.find(Workers.LOGIN_FORM);
+    return order;
+  }
+
   private boolean hasCookie() {
     return browser.driver().manage().getCookieNamed("Grapevine-Guest") != null;
   }

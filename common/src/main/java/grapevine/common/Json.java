@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The only place where Jackson is configured. Parsing is deliberately strict: unknown and duplicate
@@ -114,17 +116,21 @@ public final class Json {
     }
   }
 
-  /** The reader of each type. A mapper would look up the type again for each value. */
-  private static final class Readers extends ClassValue<ObjectReader> {
+  /**
+   * The reader of each type. A mapper would look up the type again for each value. A ClassValue
+   * would keep this class loaded for ever, and the simulator loads it again for each mutant.
+   */
+  private static final class Readers {
+    private final Map<Class<?>, ObjectReader> byType = new ConcurrentHashMap<>();
     private final ObjectMapper mapper;
 
     Readers(ObjectMapper mapper) {
       this.mapper = mapper;
     }
 
-    @Override
-    protected ObjectReader computeValue(Class<?> type) {
-      return mapper.readerFor(type);
+    ObjectReader get(Class<?> type) {
+      ObjectReader known = byType.get(type);
+      return known != null ? known : byType.computeIfAbsent(type, mapper::readerFor);
     }
   }
 

@@ -403,7 +403,10 @@ public final class SimulatorMain implements Callable<Integer> {
               threads,
               done -> {
                 String name = done.mutant().name();
-                err().printf("%d of %d: %s%n", names.indexOf(name) + 1, names.size(), name);
+                String verdict = done.caught().isPresent() ? "" : " MISSED";
+                err()
+                    .printf(
+                        "%d of %d: %s%s%n", names.indexOf(name) + 1, names.size(), name, verdict);
               });
       if (isSavingSeeds) {
         Files.writeString(project.resolve(MutantIndex.FILE), MutantIndex.text(results));

@@ -4,6 +4,7 @@ import grapevine.benchmark.http.FrontEndAddress;
 import grapevine.common.security.ClusterKey;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -193,7 +194,10 @@ abstract class Cluster implements AutoCloseable {
 
   /** It knows fewer options of a restore, and sends a live key only to Stripe itself. */
   private boolean isPreviousRelease() throws IOException {
-    return !Files.readString(clone.resolve("CHANGELOG.md")).contains("--no-erasure-list");
+    Process help = begin(script("grapevine", "restore", "--help").redirectOutput(Redirect.PIPE));
+    String options = new String(help.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    await(help, "grapevine restore --help");
+    return !options.contains("--no-erasure-list");
   }
 
   ProcessBuilder script(String name, Object... arguments) {

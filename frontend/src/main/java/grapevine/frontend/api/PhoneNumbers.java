@@ -73,7 +73,7 @@ public final class PhoneNumbers {
     boolean hasExtension = false;
     for (PhoneNumberMatch match :
         numbers.findNumbers(typed, region.country(), Leniency.VALID, MATCH_TRIES_MAX)) {
-      found.add(digits(numbers.format(match.number(), PhoneNumberFormat.E164), region));
+      found.add(digitsOf(match.number(), region));
       hasExtension |= match.number().hasExtension();
     }
     return found.size() > 1 || hasExtension ? found : List.of(digits(typed, region));
@@ -84,10 +84,9 @@ public final class PhoneNumbers {
    * or without the country's code or the leading zero, and with an extension or words around it.
    */
   public static String canonical(String typed, Region region) {
-    PhoneNumberUtil numbers = PhoneNumberUtil.getInstance();
     return wholeNumber(typed, region)
         .or(() -> firstNumber(typed, region))
-        .map(number -> digits(numbers.format(number, PhoneNumberFormat.E164), region))
+        .map(number -> digitsOf(number, region))
         .orElseGet(() -> digits(typed, region));
   }
 
@@ -108,9 +107,11 @@ public final class PhoneNumbers {
     found.removeIf(it -> numbers.isPossibleNumberWithReason(it) != ValidationResult.IS_POSSIBLE);
     return found.isEmpty()
         ? List.of(digits(typed, region))
-        : found.stream()
-            .map(number -> digits(numbers.format(number, PhoneNumberFormat.E164), region))
-            .toList();
+        : found.stream().map(number -> digitsOf(number, region)).toList();
+  }
+
+  private static String digitsOf(PhoneNumber number, Region region) {
+    return digits(PhoneNumberUtil.getInstance().format(number, PhoneNumberFormat.E164), region);
   }
 
   /**

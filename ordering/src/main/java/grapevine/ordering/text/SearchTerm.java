@@ -39,10 +39,11 @@ public final class SearchTerm {
   private final String postcode;
 
   public SearchTerm(String typed) {
-    this.words = List.of(heard(typed).split(" "));
+    String heard = heard(typed);
+    this.words = List.of(heard.split(" "));
     this.phones = phones(TextCleaner.narrow(typed));
-    this.wordsInPhone = LETTERS.matcher(heard(typed)).results().map(MatchResult::group).toList();
-    this.postcode = compact(heard(typed));
+    this.wordsInPhone = LETTERS.matcher(heard).results().map(MatchResult::group).toList();
+    this.postcode = compact(heard);
   }
 
   /**
@@ -97,8 +98,8 @@ public final class SearchTerm {
   }
 
   private boolean matchesPhone(String phone) {
-    return phones.stream().anyMatch(number -> digits(phone).contains(number))
-        && wordsInPhone.stream().allMatch(word -> heard(phone).contains(word));
+    return phones.stream().anyMatch(digits(phone)::contains)
+        && wordsInPhone.stream().allMatch(heard(phone)::contains);
   }
 
   private static Stream<String> partsOf(String place) {

@@ -52,21 +52,22 @@ record CallerApi(ClusterEndpointWrapper calls, CallerIds callers) {
 
   private CompletableFuture<Reply> find(ApiCallContext call) {
     Request request = call.body(Request.class);
-    String caller =
+    CallerIds.Sought sought =
         callers
-            .soughtIdOf(request.phone, call.region())
+            .soughtBy(request.phone, call.region())
             .orElseThrow(
                 () -> ProblemCode.FIELD_INVALID.refusedAt("/phone", "phone has no digits."));
-    String customerId = callers.storedIdOf(request.phone, call.region()).orElse(caller);
-    String sought = CallerIds.searchTextOf(request.phone, call.region());
-    Matches found = new Matches(call, request.restaurantId, caller);
+    String customerId = callers.storedIdOf(request.phone, call.region()).orElse(sought.id());
+    Matches found = new Matches(call, request.restaurantId, sought.id());
     return CallerPermissions.require(call, Permission.COOK, request.restaurantId)
         // An index has the number's telephone orders, however old they are.
         .thenCompose(
             allowed -> call.ask(new OrderQuery.ListOrders(customerId, Query.MAX_LIMIT, null)))
         .thenAccept(seen -> found.add(seen.answer().page(), seen.durability()))
         .thenCompose(
-            done -> new PastOrders(call, request.restaurantId).search(sought, null, null, found))
+            done ->
+                new PastOrders(call, request.restaurantId)
+                    .search(sought.searchText(), null, null, found))
         .thenCompose(done -> known(call, found))
         .thenApply(known -> Reply.json(200, known));
   }

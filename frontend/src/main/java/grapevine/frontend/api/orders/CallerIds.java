@@ -21,16 +21,23 @@ record CallerIds(GuestIdSigner guests) {
   private static final int SEARCHED_DIGITS = 6;
 
   /**
-   * Digits that every spelling of the first number contains. Empty, which matches every order, if
-   * they are too few to be searched as a telephone number.
+   * What a lookup seeks: the first number of the text that was typed.
+   *
+   * @param id never stored
+   * @param searchText digits that every spelling of the number contains. Empty, which matches every
+   *     order, if they are too few to be searched as a telephone number
    */
-  static String searchTextOf(String typed, Region region) {
-    String digits = PhoneNumbers.canonicalOfEach(typed, region).get(0);
-    String last = digits.substring(Math.max(0, digits.length() - NATIONAL_DIGITS));
-    String significant = last.replaceFirst("^0+", "");
+  record Sought(String id, String searchText) {}
+
+  private static String searchTextOf(String digits) {
+    String significant = lastDigits(digits, NATIONAL_DIGITS).replaceFirst("^0+", "");
     return significant.length() < SearchTerm.PHONE_DIGITS_MIN
         ? ""
-        : significant.substring(Math.max(0, significant.length() - SEARCHED_DIGITS));
+        : lastDigits(significant, SEARCHED_DIGITS);
+  }
+
+  private static String lastDigits(String digits, int count) {
+    return digits.substring(Math.max(0, digits.length() - count));
   }
 
   /** The id of the first number. Empty without one. */
@@ -55,12 +62,13 @@ record CallerIds(GuestIdSigner guests) {
         : idOf(PhoneNumbers.canonical(customer.phone(), region));
   }
 
-  /** The id that a lookup of this text seeks: that of its first number. It is never stored. */
-  Optional<String> soughtIdOf(String typed, Region region) {
-    return idsOf(PhoneNumbers.canonicalOfEach(typed, region)).findFirst();
+  /** Empty if the text has no digits. */
+  Optional<Sought> soughtBy(String typed, Region region) {
+    String digits = PhoneNumbers.canonicalOfEach(typed, region).get(0);
+    return idOf(digits).map(id -> new Sought(id, searchTextOf(digits)));
   }
 
-  /** Whether any of the customer's numbers has the id that {@link #soughtIdOf} has given. */
+  /** Whether any of the customer's numbers has the id that {@link #soughtBy} has given. */
   boolean hasNumber(@Nullable DeliverTo customer, String soughtId, Region region) {
     String phone = customer == null ? null : customer.phone();
     return phone != null
@@ -73,7 +81,7 @@ record CallerIds(GuestIdSigner guests) {
   }
 
   private Optional<String> idOf(String digits) {
-    return Optional.of(digits.substring(Math.max(0, digits.length() - NATIONAL_DIGITS)))
+    return Optional.of(lastDigits(digits, NATIONAL_DIGITS))
         .filter(national -> !national.isEmpty())
         .map(guests::callerOf);
   }

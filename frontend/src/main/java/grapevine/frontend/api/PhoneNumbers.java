@@ -11,7 +11,6 @@ import com.google.i18n.phonenumbers.Phonenumber.PhoneNumber;
 import com.google.i18n.phonenumbers.Phonenumber.PhoneNumber.CountryCodeSource;
 import grapevine.common.region.Region;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -30,6 +29,9 @@ public final class PhoneNumbers {
       Pattern.compile("(?:(?:\\+|00).{1,3})?.?(.)\\1{6,}");
 
   private static final int MATCH_TRIES_MAX = 20;
+
+  /** In Germany and Austria, any four digits have the length of a number. */
+  private static final int UNASSIGNED_DIGITS_MIN = 7;
 
   private PhoneNumbers() {}
 
@@ -79,20 +81,15 @@ public final class PhoneNumbers {
     return found.size() > 1 || hasExtension ? found : List.of(digits(typed, region));
   }
 
-  /**
-   * The {@link #digits} of the first number in a text, which are the same however it is spelt: with
-   * or without the country's code or the leading zero, and with an extension or words around it.
-   */
+  /** The first of {@link #canonicalOfEach}. */
   public static String canonical(String typed, Region region) {
-    return wholeNumber(typed, region)
-        .or(() -> firstNumber(typed, region))
-        .map(number -> digitsOf(number, region))
-        .orElseGet(() -> digits(typed, region));
+    return canonicalOfEach(typed, region).get(0);
   }
 
   /**
-   * The digits of each number in a text, spelt as by {@link #canonical}. A number needs a complete
-   * length, but need not be assigned. A text without such a number counts as one number.
+   * The {@link #digits} of each number in a text. They are the same however the number is spelt:
+   * with or without the country's code or the leading zero, and with an extension or words around
+   * it. A text without a complete number counts as one number.
    */
   public static List<String> canonicalOfEach(String typed, Region region) {
     PhoneNumberUtil numbers = PhoneNumberUtil.getInstance();
@@ -103,11 +100,20 @@ public final class PhoneNumbers {
           .findNumbers(typed, region.country(), Leniency.POSSIBLE, MATCH_TRIES_MAX)
           .forEach(match -> found.add(match.number()));
     }
-    // An area code on its own has the length of a local number, and many customers share it.
-    found.removeIf(it -> numbers.isPossibleNumberWithReason(it) != ValidationResult.IS_POSSIBLE);
+    found.removeIf(number -> !isComplete(number));
     return found.isEmpty()
         ? List.of(digits(typed, region))
         : found.stream().map(number -> digitsOf(number, region)).toList();
+  }
+
+  /**
+   * Many customers share an area code or the number of a room, and those can look like a number.
+   */
+  private static boolean isComplete(PhoneNumber number) {
+    PhoneNumberUtil numbers = PhoneNumberUtil.getInstance();
+    return numbers.isPossibleNumberWithReason(number) == ValidationResult.IS_POSSIBLE
+        && (numbers.getNationalSignificantNumber(number).length() >= UNASSIGNED_DIGITS_MIN
+            || numbers.isValidNumber(number));
   }
 
   private static String digitsOf(PhoneNumber number, Region region) {
@@ -136,14 +142,6 @@ public final class PhoneNumbers {
     } catch (NumberParseException e) {
       return Optional.empty();
     }
-  }
-
-  private static Optional<PhoneNumber> firstNumber(String typed, Region region) {
-    Iterator<PhoneNumberMatch> found =
-        PhoneNumberUtil.getInstance()
-            .findNumbers(typed, region.country(), Leniency.POSSIBLE, MATCH_TRIES_MAX)
-            .iterator();
-    return found.hasNext() ? Optional.of(found.next().number()) : Optional.empty();
   }
 
   /** The same digits in the country's groups. They stay as they are if they are no number there. */

@@ -23,7 +23,7 @@ record CallerIds(GuestIdSigner guests) {
   /**
    * What a lookup seeks: the first number of the text that was typed.
    *
-   * @param id never stored
+   * @param id the same for every spelling of the number. It is never stored
    * @param searchText digits that every spelling of the number contains. Empty, which matches every
    *     order, if they are too few to be searched as a telephone number
    */

@@ -133,9 +133,12 @@ start(main, {
   terms: belowShop(legalTextView),
 }, 'Grapevine', served);
 
+let lastAccountId = account()?.id;
 onSession((me, why) => {
   const {name, argument} = place();
+  const watched = name === 'order' ? {order: argument, of: lastAccountId} : {};
+  lastAccountId = account()?.id;
   if (why && ['orders', 'order', 'favourites', 'account'].includes(name)) {
-    go(why === 'expired' && name !== 'account' ? address('account', '', {order: name === 'order' && argument}) : location.hash);
+    go(why === 'expired' && name !== 'account' ? address('account', '', watched) : location.hash);
   }
 });

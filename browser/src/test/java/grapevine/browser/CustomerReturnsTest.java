@@ -133,6 +133,17 @@ class CustomerReturnsTest {
     assertThat(browser.url()).endsWith("#/order/" + order);
   }
 
+  @Test
+  void the_next_person_who_logs_in_gets_their_own_orders() {
+    Workers.account(home, "Finn", "CUSTOMER");
+    watchUntilTheLoginEnds("Edda");
+    browser.type("input[name=name]", "Finn");
+    browser.type("input[name=password]", Workers.PASSWORD);
+    browser.click("//button[.='Log in']");
+
+    browser.awaitText("h1", "Your orders");
+  }
+
   private String watchUntilTheLoginEnds(String name) {
     Workers.account(home, name, "CUSTOMER");
     String order = Workers.order(home, Workers.session(home, name), "Nut allergy");

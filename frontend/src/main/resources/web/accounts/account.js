@@ -16,16 +16,16 @@ const WORK = {
 
 export async function accountView({again, leaving, query}) {
   const me = account();
-  // The order that the customer was watching when the login ended.
-  const order = query.get('order');
-  if (me && order) {
-    return go(address('order', order), {replace: true});
+  // The order that a customer was watching when their login ended. Somebody else may log in next.
+  const ownOrder = () => account()?.id === query.get('of') && query.get('order');
+  if (ownOrder()) {
+    return go(address('order', ownOrder()), {replace: true});
   }
   if (!me) {
     return [
       h('h1', {}, t('Log in or sign up')),
       h('p', {class: 'soft'}, t('You can order without an account. With an account you can see your orders on all your devices, including those you placed here as a guest.')),
-      loginForm({done: (_, hasAddress) => leaving.aborted || (order ? again() : go(address(hasAddress ? 'account' : 'orders')))}),
+      loginForm({done: (_, hasAddress) => leaving.aborted || (ownOrder() ? again() : go(address(hasAddress ? 'account' : 'orders')))}),
     ];
   }
   const item = ([href, label, icon]) => h('li', {}, h('a', {href, 'data-icon': icon}, label));

@@ -192,7 +192,7 @@ abstract class Cluster implements AutoCloseable {
     run(script("grapevine", arguments.toArray()));
   }
 
-  /** It knows fewer options of a restore, and sends a live key only to Stripe itself. */
+  /** That release knows fewer options of a restore, and sends a live key only to Stripe itself. */
   private boolean isPreviousRelease() throws IOException {
     Process help = begin(script("grapevine", "restore", "--help").redirectOutput(Redirect.PIPE));
     String options = new String(help.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

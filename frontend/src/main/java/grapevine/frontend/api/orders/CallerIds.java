@@ -64,7 +64,7 @@ record CallerIds(GuestIdSigner guests) {
 
   /** Empty if the text has no digits. */
   Optional<Sought> soughtBy(String typed, Region region) {
-    String digits = PhoneNumbers.canonicalOfEach(typed, region).get(0);
+    String digits = PhoneNumbers.canonical(typed, region);
     return idOf(digits).map(id -> new Sought(id, searchTextOf(digits)));
   }
 

@@ -133,11 +133,9 @@ start(main, {
   terms: belowShop(legalTextView),
 }, 'Grapevine', served);
 
-let lastAccountId = account()?.id;
-onSession((me, why) => {
+onSession((me, why, previousId) => {
   const {name, argument} = place();
-  const watched = name === 'order' ? {order: argument, of: lastAccountId} : {};
-  lastAccountId = account()?.id;
+  const watched = name === 'order' ? {order: argument, of: previousId} : {};
   if (why && ['orders', 'order', 'favourites', 'account'].includes(name)) {
     go(why === 'expired' && name !== 'account' ? address('account', '', watched) : location.hash);
   }

@@ -82,7 +82,10 @@ export function caller() {
 
 const sessionListeners = new Set();
 
-/** Calls the listener after a login or logout in any tab; `why` is '', 'expired' or 'elsewhere'. */
+/**
+ * Calls the listener with (account, why, previousId) after a login or logout in any tab. `why` is '', 'expired' or 'elsewhere', and
+ * `previousId` is the id of the account that was logged in before, if any.
+ */
 export function onSession(listener) {
   sessionListeners.add(listener);
 }
@@ -91,10 +94,11 @@ const loggedInId = () => read('session')?.account.id;
 let toldId = loggedInId();
 
 function sessionChanged(why = '') {
-  toldId && toldId !== loggedInId() && clearAt(LOGIN_END);
+  const previousId = toldId;
+  previousId && previousId !== loggedInId() && clearAt(LOGIN_END);
   toldId = loggedInId();
   renewCookie();
-  sessionListeners.forEach(listener => listener(account(), why));
+  sessionListeners.forEach(listener => listener(account(), why, previousId));
 }
 
 // A renewal in another tab changes nothing that this one shows.

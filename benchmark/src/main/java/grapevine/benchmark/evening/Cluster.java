@@ -4,7 +4,6 @@ import grapevine.benchmark.http.FrontEndAddress;
 import grapevine.common.security.ClusterKey;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,6 +32,7 @@ abstract class Cluster implements AutoCloseable {
   private Process command;
   private StripeStandInProcess standIn;
   private boolean isEnded;
+  private volatile String restoreHelp;
 
   Cluster(Path clone, Path kept) throws IOException {
     this.clone = clone.toAbsolutePath();
@@ -194,10 +194,21 @@ abstract class Cluster implements AutoCloseable {
 
   /** That release knows fewer options of a restore, and sends a live key only to Stripe itself. */
   private boolean isPreviousRelease() throws IOException {
-    Process help = begin(script("grapevine", "restore", "--help").redirectOutput(Redirect.PIPE));
-    String options = new String(help.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    await(help, "grapevine restore --help");
-    return !options.contains("--no-erasure-list");
+    if (restoreHelp == null) {
+      restoreHelp = readRestoreHelp();
+    }
+    return !restoreHelp.contains("--no-erasure-list");
+  }
+
+  /** The output goes to a file, because reading a pipe would wait without a time limit. */
+  private String readRestoreHelp() throws IOException {
+    Path output = Files.createTempFile("grapevine-restore-help", ".txt");
+    try {
+      run(script("grapevine", "restore", "--help").redirectOutput(output.toFile()));
+      return Files.readString(output);
+    } finally {
+      Files.delete(output);
+    }
   }
 
   ProcessBuilder script(String name, Object... arguments) {

@@ -4120,8 +4120,8 @@ paths:
       x-recent-password: false
       x-audit: [PAYMENTS_CORRECTED]
       description: >-
-        Replaces all payments of a sale that were not made online, until its day is cashed up. The audit log keeps the old and the new ones. It needs
-        a majority of the replica managers.
+        Replaces all payments of a sale that were not made online, and their tip, until its day is cashed up. The audit log keeps the old and the new
+        ones. It needs a majority of the replica managers.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
       requestBody:
         required: true
@@ -11574,7 +11574,7 @@ components:
         dueInCashPence: {$ref: '#/components/schemas/Pence', description: The same in whole coins}
         collectedPence: {$ref: '#/components/schemas/Pence', description: 'What was paid at the door or the counter, before refunds'}
         payablePence: {$ref: '#/components/schemas/Pence',
-          description: 'What a correction of the payments should add up to, before cash is rounded'}
+          description: 'What a correction of the payments should add up to if the tip stays, before cash is rounded'}
         overpaidPence: {$ref: '#/components/schemas/Pence', description: What staff have to give back. An automatic refund is never part of it}
         refundablePence: {$ref: '#/components/schemas/Pence', description: What the customer has paid and not got back}
         refundedPence: {$ref: '#/components/schemas/Pence', description: What has gone back}
@@ -11636,6 +11636,7 @@ components:
             recorded: {$ref: '#/components/schemas/RecordedPayments', description: The parts of `collectedPence`. Absent unless somebody has stated them}
             cashStepPence: {type: integer, minimum: 2, description: 'What cash is rounded to, whatever method the order names'}
             soldBy: {type: string, description: The account that entered an order at the counter}
+            tipPence: {type: integer, minimum: 1, description: "The part of a sold order's tip that was not paid online"}
     Refund:
       type: object
       additionalProperties: false
@@ -11804,7 +11805,11 @@ components:
       type: object
       additionalProperties: false
       required: [payments]
-      properties: {payments: {$ref: '#/components/schemas/RecordedPayments'}, shown: {$ref: '#/components/schemas/Shown'}}
+      properties:
+        payments: {$ref: '#/components/schemas/RecordedPayments'}
+        tipPence: {type: [integer, 'null'], minimum: 0,
+          description: 'The part of `payments` that is a tip. It replaces `payment.door.tipPence`. If absent, the tip stays as it is'}
+        shown: {$ref: '#/components/schemas/Shown'}
     Voiding:
       type: object
       additionalProperties: false
@@ -12502,6 +12507,7 @@ components:
             job: {$ref: '#/components/schemas/Job'}
             day: {type: string, format: date, description: The day that was cashed up or confirmed}
             before: {type: array, items: {type: object}, description: The `method` and `pence` of each payment that was corrected or voided}
+            tip: {type: object, description: 'A corrected tip, with `beforePence` and `pence`'}
             payments: {$ref: '#/components/schemas/RecordedPayments'}
             erasureId: {$ref: '#/components/schemas/Id'}
             months: {type: integer, minimum: 1, description: The retention period}

@@ -113,6 +113,32 @@ class HandOverPageTest {
   }
 
   @Test
+  void a_mistyped_tip_is_corrected_in_its_field_or_by_saying_what_was_paid() {
+    String sale = shop.sell("Kebab", "CASH");
+    shop.work(sale, "prepare", "ready");
+    browser.click(Workers.press(sale, "open"), Workers.pressOpened(sale, "tip"));
+    browser.type("#card-taken", "5", Keys.ENTER);
+    browser.awaitGone(Workers.card(sale));
+    Workers.open(browser, "Orders", "History");
+
+    browser.click(Workers.press(sale, "open"), Workers.pressOpened(sale, "correct-payment"));
+    browser.type("#right-tip", "2");
+    browser.awaitText("#paid-cash", "€9.00 in cash");
+    look("correct-tip");
+    browser.click("#paid-cash");
+    browser.awaitText("[data-opened]", "Paid €9.00, cash");
+    assertThat(shop.seen(sale).path("tipPence").asLong()).isEqualTo(200);
+
+    browser.click(Workers.pressOpened(sale, "correct-payment"), "#paid-other");
+    browser.type("#cash-taken", "7.50", Keys.ENTER);
+    browser.awaitText("#difference-tip", "The tip was €0.50");
+    look("lower-tip");
+    browser.click("#difference-tip");
+    browser.awaitText("[data-opened]", "Paid €7.50, cash");
+    assertThat(shop.seen(sale).path("tipPence").asLong()).isEqualTo(50);
+  }
+
+  @Test
   void a_paid_order_takes_a_tip() {
     String sale = shop.sell("Kebab", "CASH");
     shop.work(sale, "prepare", "ready");

@@ -269,6 +269,7 @@ final class PaymentKinds {
         some.millis(),
         some.chance(0.5) ? null : new Postings(version, seen(some), List.of(entry)),
         (voids && some.chance(0.3)) ? true : null,
+        null,
         null);
   }
 

@@ -26,7 +26,8 @@ const KINDS = {
   ORDER_CANCELLED: [t('Completed orders cancelled'), (who, {order}) => tParts('{{who}} cancelled the completed {{order}}.', {who, order: orderLink(order)})],
   ORDER_SHORTENED: [t('Items removed'), (who, {order}) => tParts('{{who}} removed items from the completed {{order}}.', {who, order: orderLink(order)})],
   PAYMENTS_CORRECTED: [t('Payments corrected'), (who, {details, order}) =>
-    tParts('{{who}} corrected the payments of {{order}} from {{before}} to {{after}}.', {who, order: orderLink(order), before: paymentsText(details.before), after: paymentsText(details.payments)})],
+    [tParts('{{who}} corrected the payments of {{order}} from {{before}} to {{after}}.', {who, order: orderLink(order), before: paymentsText(details.before), after: paymentsText(details.payments)}),
+      details.tip && ` ${t('The tip was changed from {{before}} to {{after}}.', {before: money(details.tip.beforePence), after: money(details.tip.pence)})}`]],
   SALE_VOIDED: [t('Sales voided'), (who, {details, order}) => tParts('{{who}} voided {{order}}, and gave back {{before}}.', {who, order: orderLink(order), before: paymentsText(details.before)})],
   RESET_LINK: [t('Password reset links'), (who, {account}) => tParts('{{who}} created a password reset link for {{person}}.', {who, person: person(account)})],
   INVITATION: [t('Invitations'), (who, {details, restaurant}) => restaurant

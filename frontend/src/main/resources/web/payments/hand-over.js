@@ -93,7 +93,7 @@ async function explained(order, paid) {
     ['owed', t('I took it, and we owe it to the customer'), paid]];
   return choiceOf('difference', excessPence < 0 ? t('That is {{amount}} less than is due', values) : t('That is {{amount}} more than is due', values),
     (/** @type {(paid: Paid | null) => void} */ choose) => [h('p', FOCUSED, t('Taken: {{payments}}.', {payments: paymentsText(payments)})),
-      isDoubtful && notice('bad', h('p', {}, t('A tip of {{amount}} is more than the order’s total of {{total}}. Check what you typed: a tip cannot be corrected later.', tip))),
+      isDoubtful && notice('bad', h('p', {}, t('A tip of {{amount}} is more than the order’s total of {{total}}. Check what you typed.', tip))),
       h('p', {class: 'answers-below'}, answers.map(([id, label, answer]) => answer && button(label, () => choose(answer), {id: `difference-${id}`})),
         button(t('Back'), () => choose(null), {class: isDoubtful ? 'main' : 'quiet'}),
         isDoubtful && button(t('It really is a tip of {{amount}}', tip), () => choose(tipped), {class: 'quiet', id: 'difference-large-tip'}))]);

@@ -56,13 +56,12 @@ function amountsForm(step, take, duePence = 0) {
 const back = take => h('p', {class: 'actions'}, button(t('Back'), () => take(null), {class: 'quiet'}));
 
 /**
- * Returns null if the customer has not paid.
- *
- * @param {{title: string, text: string, duePence: number, step?: number, isSplit?: boolean, other?: string}} question duePence is not
- *   rounded. With `other`, a button of that name lets staff enter more or less
- * @return {Promise<Payments | null>}
+ * @typedef {{duePence: number, step?: number, isSplit?: boolean, other?: string}} Choices duePence is not rounded. With `other`, a button
+ *   of that name lets staff enter more or less
  */
-export const askPayments = ({title, text, duePence, step = 1, isSplit = false, other}) => choiceOf('how-paid', title, (/** @type {Take} */ take) => {
+
+/** @type {(choices: Choices, take: Take) => HTMLElement} */
+export function paymentChoices({duePence, step = 1, isSplit = false, other}, take) {
   /** @type {(label: string, id: string, form: HTMLElement) => HTMLElement} */
   const leadTo = (label, id, form) => button(label, () => {
     whole.replaceWith(form);
@@ -73,8 +72,12 @@ export const askPayments = ({title, text, duePence, step = 1, isSplit = false, o
     button(t('{{amount}} in cash', {amount: money(inCash(duePence, step))}), () => take(both(inCash(duePence, step), 0)), {class: 'main', id: 'paid-cash'}),
     button(t('{{amount}} by card', {amount: money(duePence)}), () => take(both(0, duePence)), {id: 'paid-card'}),
     leadTo(t('Cash and card'), 'paid-both', split), other && leadTo(other, 'paid-other', amountsForm(step, take, duePence)));
-  return [h('p', {}, text), isSplit ? split : whole, back(take)];
-});
+  return isSplit ? split : whole;
+}
+
+/** @type {(question: {title: string, text: string} & Choices) => Promise<Payments | null>} Returns null if the customer has not paid. */
+export const askPayments = ({title, text, ...choices}) =>
+  choiceOf('how-paid', title, (/** @type {Take} */ take) => [h('p', {}, text), paymentChoices(choices, take), back(take)]);
 
 /** @type {(title: string, text: string, step?: number) => Promise<Payments | null>} */
 export const askAmounts = (title, text, step = 1) =>

@@ -3,9 +3,11 @@
 
 import {actsAsTablet} from '../shared/api.js';
 import {button, collapsible, h} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
 import {t} from '../shared/i18n.js';
 import {may} from '../shared/rights.js';
-import {askPayments, paymentsText} from './in-person.js';
+import {askCorrection} from './correction-form.js';
+import {paymentsText} from './in-person.js';
 import {managerDecidesNotice, needsManager} from './manager-decides.js';
 import {shownOf} from './shown.js';
 
@@ -33,12 +35,12 @@ export function mayVoid(order) {
 export function paymentCorrections(order, command) {
   const inPerson = paidInPerson(order);
   const shown = shownOf(order);
-  const payablePence = order.balance?.payablePence ?? 0;
-  const stands = order.status !== 'CANCELLED' && payablePence > 0 && (inPerson.length > 0 || Boolean(order.unpaidPence));
+  const hasPayments = (order.balance?.payablePence ?? 0) > 0 && (inPerson.length > 0 || Boolean(order.unpaidPence));
+  // An order that was paid online can still have had a tip at the door.
+  const stands = order.status !== 'CANCELLED' && (hasPayments || (order.status === 'COMPLETED' && !order.test && isAvailable('correctedTips')));
   const correct = async () => {
-    const payments = await askPayments({title: t('How did the customer pay?'), text: t('Recorded so far: {{payments}}.', {payments: paymentsText(inPerson)}),
-      duePence: payablePence, step: order.payment?.door?.cashStepPence, other: t('Other amount')});
-    return payments && command('payments', {payments, shown});
+    const right = await askCorrection(order, inPerson);
+    return right && command('payments', {...right, shown});
   };
   const reasons = REASONS.map(reason => button(reason, () => command('void', {reason, shown}), {'data-void': ''}));
   const form = h('div', {class: 'reason', hidden: true}, managerDecidesNotice(order),

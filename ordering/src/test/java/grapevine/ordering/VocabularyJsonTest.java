@@ -588,10 +588,18 @@ class VocabularyJsonTest {
     Postings none = new Postings(0, List.of(), List.of());
     assertWrittenAs(
         new CorrectPayments(
-            PAID, "r", "d", 1, List.of(), List.of(), true, null, null, 5, none, null, null),
+            PAID, "r", "d", 1, List.of(), List.of(), true, null, null, 5, none, null, null, null),
         """
         {"op":"correct-payments","orderId":"PAID","restaurantId":"r","day":"d","number":1,"before":[],\
         "payments":[],"afterHandOver":true,"atMillis":5,"postings":{"version":0,"seen":[],"entries":[]}}\
+        """);
+    CorrectPayments.Tip tip = new CorrectPayments.Tip(2000, 0);
+    assertWrittenAs(
+        new CorrectPayments(
+            PAID, "r", "d", 1, List.of(), List.of(), true, null, null, 5, null, null, null, tip),
+        """
+        {"op":"correct-payments","orderId":"PAID","restaurantId":"r","day":"d","number":1,"before":[],\
+        "payments":[],"afterHandOver":true,"atMillis":5,"tip":{"beforePence":2000,"pence":0}}\
         """);
   }
 

@@ -47,6 +47,9 @@ public final class FeatureLevel {
   /** A removal of dishes from a colleague's paid sale can wait for a manager. */
   public static final int WAITING_REMOVALS = 13;
 
+  /** A correction of the payments can change the tip. */
+  public static final int CORRECTED_TIPS = 13;
+
   /** The question about an account's email address stays open, and stops its reset links. */
   public static final int ADDRESS_QUESTIONS = 13;
 

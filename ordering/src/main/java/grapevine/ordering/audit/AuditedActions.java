@@ -268,10 +268,11 @@ public final class AuditedActions {
     }
     if (operation instanceof CorrectPayments correct) {
       Kind kind = correct.voidedBy() == null ? Kind.PAYMENTS_CORRECTED : Kind.SALE_VOIDED;
-      return Optional.of(
+      AuditedAction action =
           AuditedAction.of(kind, null, correct.restaurantId(), orderId)
               .with("before", correct.before())
-              .with("payments", correct.payments()));
+              .with("payments", correct.payments());
+      return Optional.of(correct.tip() == null ? action : action.with("tip", correct.tip()));
     }
     if (operation instanceof MarkRefundRepaid mark) {
       return Optional.of(

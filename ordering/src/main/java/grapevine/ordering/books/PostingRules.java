@@ -199,6 +199,13 @@ public class PostingRules {
     creditMovedRefunds(cause, kind);
   }
 
+  /** Takes over a corrected tip, whose stored entry is posted already. */
+  public void restateTip(Cause cause, Goods next) {
+    invoiced = invoiced.plus(next.prices.minus(goods.prices));
+    goods = next;
+    creditMovedRefunds(cause, EntryKind.TIP);
+  }
+
   /** The order is paid at the door instead, or has expired. All that is taken online goes back. */
   public void returnOnlinePayment() {
     isOnlineReturned = true;

@@ -1,6 +1,7 @@
 package grapevine.ordering.orders;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedOperation;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param late true for a void that counts although its day is cashed up; else null. A manager has
  *     allowed it or, in old data, a tablet has made it offline
  * @param voidTap null for other corrections, and in older voids
+ * @param tip null if the tip stays as it is
  */
 @NullMarked
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -40,9 +42,13 @@ public record CorrectPayments(
     long atMillis,
     @Nullable Postings postings,
     @Nullable Boolean late,
-    @Nullable VoidTap voidTap)
+    @Nullable VoidTap voidTap,
+    @Nullable Tip tip)
     implements ForcedOperation, OrderEvent {
   public static final String EVENT = "PAYMENTS_CORRECTED";
+
+  /** The tip that was paid in person, before and after the correction. */
+  public record Tip(long beforePence, long pence) {}
 
   /** A correction without postings. */
   public CorrectPayments(
@@ -69,6 +75,7 @@ public record CorrectPayments(
         atMillis,
         null,
         null,
+        null,
         null);
   }
 
@@ -82,19 +89,29 @@ public record CorrectPayments(
   }
 
   CorrectPayments with(Postings made) {
-    return with(made, voidedBy, late, voidTap);
+    return with(made, voidedBy, late, voidTap, tip);
+  }
+
+  CorrectPayments with(Tip corrected) {
+    return with(postings, voidedBy, late, voidTap, corrected);
+  }
+
+  /** Negative if the tip was too high. */
+  long tipChangePence() {
+    return tip == null ? 0 : tip.pence - tip.beforePence;
   }
 
   /** Only for a void. */
   public CorrectPayments madeBy(VoidTap tap, boolean isDayClosed) {
-    return with(postings, tap.by(), isDayClosed ? true : null, tap);
+    return with(postings, tap.by(), isDayClosed ? true : null, tap, tip);
   }
 
   private CorrectPayments with(
       @Nullable Postings made,
       @Nullable String by,
       @Nullable Boolean isLate,
-      @Nullable VoidTap tap) {
+      @Nullable VoidTap tap,
+      @Nullable Tip newTip) {
     return new CorrectPayments(
         orderId,
         restaurantId,
@@ -108,7 +125,13 @@ public record CorrectPayments(
         atMillis,
         made,
         isLate,
-        tap);
+        tap,
+        newTip);
+  }
+
+  @Override
+  public int level() {
+    return tip == null ? OrderEvent.super.level() : FeatureLevel.CORRECTED_TIPS;
   }
 
   @Override

@@ -62,12 +62,25 @@ public sealed interface Correction {
 
   /**
    * @param payments all that were made at the door or the counter
+   * @param tipPence the part of them that is a tip; null to leave the tip as it is
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  record OfPayments(List<PaymentPart> payments, @Nullable Shown shown) implements Correction {
+  record OfPayments(List<PaymentPart> payments, @Nullable Long tipPence, @Nullable Shown shown)
+      implements Correction {
     public OfPayments {
       Bounds.present("payments", payments);
       payments = PaymentPart.recorded(payments);
+      if (tipPence != null) {
+        Bounds.number("tipPence", tipPence, 0, Bounds.SCALED_PENCE);
+        if (tipPence > PaymentPart.sum(payments)) {
+          throw new IllegalArgumentException("tipPence must be a part of the payments");
+        }
+      }
+    }
+
+    /** Leaves the tip as it is. */
+    public OfPayments(List<PaymentPart> payments, @Nullable Shown shown) {
+      this(payments, null, shown);
     }
   }
 

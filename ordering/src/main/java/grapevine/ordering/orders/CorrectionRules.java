@@ -86,7 +86,7 @@ public record CorrectionRules(Order order, OrderQuery.PrepareCorrection command,
       return refund(refund, left, roundingPence);
     }
     return request instanceof Correction.OfPayments right
-        ? correct(right.payments())
+        ? correct(right)
         : voidSale((Correction.Voiding) request);
   }
 
@@ -111,6 +111,7 @@ public record CorrectionRules(Order order, OrderQuery.PrepareCorrection command,
     boolean isDone =
         request instanceof Correction.OfPayments right
             ? sorted(order.paidAtDoor()).equals(sorted(right.payments()))
+                && tipOf(right) == order.tipInPersonPence()
             : order.wasPaidAtOnce() && !order.isSold() && order.balance().collectedPence() == 0;
     return isDone ? Optional.of(new PreparedCorrection(null, List.of(), null)) : Optional.empty();
   }
@@ -228,11 +229,16 @@ public record CorrectionRules(Order order, OrderQuery.PrepareCorrection command,
         byLine);
   }
 
-  private PreparedCorrection correct(List<PaymentPart> payments) {
+  private PreparedCorrection correct(Correction.OfPayments request) {
+    List<PaymentPart> payments = request.payments();
     Balance balance = order.balance();
     long morePence = PaymentPart.sum(payments) - balance.collectedPence();
+    long moreTipPence = tipOf(request) - order.tipInPersonPence();
     long pricePence =
-        Math.max(balance.payablePence(), balance.collectedPence() + balance.duePence());
+        Math.max(balance.payablePence(), balance.collectedPence() + balance.duePence())
+            + moreTipPence;
+    // A tip that was really charged too high is corrected without its payment, and then refunded.
+    long mostPence = Math.max(pricePence, balance.collectedPence());
     if (!order.isSold()) {
       return refused(
           CommandRefusal.illegal("Payments can be corrected only for a sale that stands."));
@@ -244,11 +250,19 @@ public record CorrectionRules(Order order, OrderQuery.PrepareCorrection command,
     if (-morePence > balance.refundablePence() - balance.refundableOnlinePence()) {
       return refused(CommandRefusal.illegal("More than that has been refunded already."));
     }
-    if (PaymentPart.sum(payments) > pricePence + order.cashRounding().stepPence() / 2) {
+    if (PaymentPart.sum(payments) > mostPence + order.cashRounding().stepPence() / 2) {
       return refused(
           CommandRefusal.invalid("/payments", "The payments add up to more than the order costs."));
     }
-    return replacing(payments, null);
+    CorrectPayments correction = replacing(payments, null);
+    return made(
+        moreTipPence == 0
+            ? correction
+            : correction.with(new CorrectPayments.Tip(order.tipInPersonPence(), tipOf(request))));
+  }
+
+  private long tipOf(Correction.OfPayments request) {
+    return Objects.requireNonNullElse(request.tipPence(), order.tipInPersonPence());
   }
 
   private PreparedCorrection voidSale(Correction.Voiding request) {
@@ -257,7 +271,7 @@ public record CorrectionRules(Order order, OrderQuery.PrepareCorrection command,
           CommandRefusal.illegal("Only a sale at the counter can be voided. Cancel the order."));
     }
     return order.refunds().isEmpty()
-        ? replacing(List.of(), request.reason())
+        ? made(replacing(List.of(), request.reason()))
         : refused(
             CommandRefusal.illegal("This sale has a refund, so the rest has to be refunded too."));
   }
@@ -265,19 +279,21 @@ public record CorrectionRules(Order order, OrderQuery.PrepareCorrection command,
   /**
    * @param reason null unless the sale is voided
    */
-  private PreparedCorrection replacing(List<PaymentPart> payments, @Nullable String reason) {
-    CorrectPayments correction =
-        new CorrectPayments(
-            order.id(),
-            order.restaurantId(),
-            BusinessDay.at(order.soldAtMillis(), zone).date().toString(),
-            corrections() + 1,
-            order.paidAtDoor(),
-            payments,
-            order.isCompleted() || reason != null,
-            reason == null ? null : command.order().viewer().accountId(),
-            reason,
-            command.atMillis());
+  private CorrectPayments replacing(List<PaymentPart> payments, @Nullable String reason) {
+    return new CorrectPayments(
+        order.id(),
+        order.restaurantId(),
+        BusinessDay.at(order.soldAtMillis(), zone).date().toString(),
+        corrections() + 1,
+        order.paidAtDoor(),
+        payments,
+        order.isCompleted() || reason != null,
+        reason == null ? null : command.order().viewer().accountId(),
+        reason,
+        command.atMillis());
+  }
+
+  private static PreparedCorrection made(CorrectPayments correction) {
     return new PreparedCorrection(correction, List.of(), null);
   }
 

@@ -361,6 +361,12 @@ public record Order(
     return paymentOrAtDoor().paidAtDoor(balance.collectedPence());
   }
 
+  /** As in {@link OrderPayment.Door}. */
+  long tipInPersonPence() {
+    OrderPayment.Door door = paymentOrAtDoor().door();
+    return door == null || door.tipPence() == null ? 0 : door.tipPence();
+  }
+
   /** What counts towards the total, online and at the door. A person's refund changes nothing. */
   public List<PaymentPart> payments() {
     PaymentPart online = new PaymentPart(PaymentMethod.ONLINE, paymentOrAtDoor().onlinePence());

@@ -9,6 +9,7 @@ import grapevine.ordering.books.Entry.Cause;
 import grapevine.ordering.books.EntryKind;
 import grapevine.ordering.books.PostingRules;
 import grapevine.ordering.books.ReportedPaymentMethod;
+import grapevine.ordering.books.Sale;
 import grapevine.ordering.books.Transfer;
 import grapevine.ordering.migration.OldBooks;
 import grapevine.ordering.migration.ReleasedOrders;
@@ -64,6 +65,9 @@ public final class OrderAccount {
   private @Nullable String driverId;
   private boolean isHandOverFinal;
   private boolean arePaymentsStated;
+
+  /** What hand-overs and corrections have added to the tip of the placed order. Can be negative. */
+  private long tipChangePence;
 
   /** What was paid at the door beyond what was due then. */
   private long excessPence;
@@ -181,7 +185,7 @@ public final class OrderAccount {
       return contents;
     }
     List<OrderEvent> all = Stream.concat(changes.stream(), waitingRemovals.stream()).toList();
-    return OrderContents.of(placed, all).plusTip(tipAtDoorPence());
+    return OrderContents.of(placed, all).plusTip(tipChangePence);
   }
 
   /** Whether the sale still counts dishes that the kitchen was told to leave out. */
@@ -324,9 +328,15 @@ public final class OrderAccount {
         : PaymentPart.sum(overruled.payments().stream().filter(it -> it.method() != null).toList());
   }
 
-  /** The tip that was given at the hand-over. */
+  /** The tip beyond that of the placed order: what was given at the hand-over, as corrected. */
   public long tipAtDoorPence() {
-    return handOver == null ? 0 : handOver.tipPence();
+    return Math.max(0, tipChangePence);
+  }
+
+  /** The part of the order's tip that was not paid online, which a manager can correct. */
+  long tipInPersonPence() {
+    boolean isPaidOnline = paying.isOnlineCounted() && paying.takenPence() + paying.heldPence() > 0;
+    return isPaidOnline ? tipAtDoorPence() : contents.tipPence();
   }
 
   /** As {@link Balance#payablePence}. */
@@ -353,7 +363,25 @@ public final class OrderAccount {
   /** The correction with the postings that it adds to this account. */
   CorrectPayments withPostings(CorrectPayments correction) {
     Cause cause = Cause.undated(EntryIds.ofCorrectedPayments(journal.items().size()));
-    return correction.with(postings(entriesOf(correction, cause)));
+    List<Entry> entries = new ArrayList<>(entriesOf(correction, cause));
+    if (correction.tip() != null) {
+      OrderAccount trial = new OrderAccount(placed, paying, status, events, journal, driver);
+      entries.add(trial.postTipAfter(entries, cause.and("tip"), correction.tipChangePence()));
+    }
+    return correction.with(postings(entries));
+  }
+
+  /**
+   * Posts a corrected tip like an added or a removed dish, so earlier refunds by amount count
+   * towards it. That changes this account, so call it only on a copy.
+   */
+  private Entry postTipAfter(List<Entry> payments, Cause cause, long changePence) {
+    rules.post(payments);
+    int place = account().entries().size();
+    rules.change(cause, EntryKind.TIP, numbers.goodsOf(contents.plusTip(changePence)), false);
+    List<Sale> sales =
+        account().entries().stream().skip(place).flatMap(it -> it.sales().stream()).toList();
+    return new Entry(cause, EntryKind.TIP, sales, List.of(), null);
   }
 
   private Postings postings(List<Entry> entries) {
@@ -439,7 +467,7 @@ public final class OrderAccount {
 
   private void change(OrderEvent event, EntryKind kind, Cause cause) {
     changes.add(event);
-    contents = OrderContents.of(placed, changes).plusTip(tipAtDoorPence());
+    contents = OrderContents.of(placed, changes).plusTip(tipChangePence);
     boolean isCredited = receipts.recordChange(event, kind);
     rules.change(cause, kind, numbers.goodsOf(contents), isCredited);
   }
@@ -448,7 +476,7 @@ public final class OrderAccount {
     boolean isHandedOver = reached == OrderStatus.COMPLETED;
     boolean isSold = (isHandedOver || placed.wasPaidAtOnce()) && !rules.isCancelled();
     if (placed.hasFixedReceipts() && !placed.isTest() && isSold && isPaid()) {
-      receipts.issueIfChanged(contents, tipAtDoorPence(), rules, isHandedOver);
+      receipts.issueIfChanged(contents, tipChangePence, rules, isHandedOver);
     }
   }
 
@@ -509,16 +537,21 @@ public final class OrderAccount {
               -lost.roundingPence()));
     }
     if (wins) {
-      long tipBefore = tipAtDoorPence();
+      long moreTipPence = next.tipPence() - (handOver == null ? 0 : handOver.tipPence());
       handOver = next;
       handedOverAtMillis = command.atMillis();
       arePaymentsStated |= next.stated() || (placed.wasPaidAtOnce() && !next.payments().isEmpty());
-      if (next.tipPence() != tipBefore) {
-        contents = contents.plusTip(next.tipPence() - tipBefore);
+      if (moreTipPence != 0) {
+        changeTip(moreTipPence);
         rules.change(cause.and("tip"), EntryKind.TIP, numbers.goodsOf(contents), false);
       }
     }
     excessPence = Math.max(0, excessPence + Math.max(0, -rules.openPence()) - overpaidBefore);
+  }
+
+  private void changeTip(long pence) {
+    tipChangePence += pence;
+    contents = contents.plusTip(pence);
   }
 
   private boolean outranks(HandOver next, HandOver standing) {
@@ -532,18 +565,27 @@ public final class OrderAccount {
     if (recorded == null && !released.counts(correction)) {
       return;
     }
-    long payablePence = payablePence();
+    long payablePence = payableAfter(correction);
     rules.post(
         recorded == null
             ? entriesOf(correction, Cause.undated(released.idOfCorrection()))
             : recorded.entries());
+    if (recorded != null && correction.tip() != null) {
+      changeTip(correction.tipChangePence());
+      Cause cause = Cause.undated(EntryIds.ofCorrectedPayments(recorded.version())).and("tip");
+      rules.restateTip(cause, numbers.goodsOf(contents));
+    }
     excessPence = Math.max(0, collectedExactlyPence() - payablePence);
     arePaymentsStated = true;
     isHandOverFinal |= handOver != null;
   }
 
   private List<Entry> entriesOf(CorrectPayments correction, Cause cause) {
-    return rules.correction(cause, transfers(correction.payments()), payablePence());
+    return rules.correction(cause, transfers(correction.payments()), payableAfter(correction));
+  }
+
+  private long payableAfter(CorrectPayments correction) {
+    return Math.max(0, payablePence() + correction.tipChangePence());
   }
 
   private void post(int index, OrderProgress.@Nullable Event event) {

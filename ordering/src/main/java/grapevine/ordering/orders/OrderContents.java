@@ -137,8 +137,11 @@ public record OrderContents(
     return hasAdultsOnly() ? repriced(changed, deliveryFeePence, serviceFeePence, rates()) : this;
   }
 
-  /** The same with a further tip. */
-  OrderContents plusTip(long pence) {
+  /**
+   * The same with a further tip, or with a lower one. An order without food has no tip to lower.
+   */
+  OrderContents plusTip(long changePence) {
+    long pence = Math.max(changePence, -tipPence);
     return pence == 0
         ? this
         : new OrderContents(

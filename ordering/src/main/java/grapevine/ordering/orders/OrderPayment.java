@@ -1,6 +1,8 @@
 package grapevine.ordering.orders;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.books.Transfer;
@@ -57,10 +59,16 @@ public record OrderPayment(
    * @param recorded the parts of {@code collectedPence}; null unless somebody has stated them
    * @param cashStepPence as in {@link OrderBillingTerms}
    * @param soldBy as in {@link Counter}
+   * @param tipPence the part of the order's tip that was not paid online. Null if there is none,
+   *     and until the order is sold
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  public record Door(List<PaymentPart> recorded, Integer cashStepPence, String soldBy) {
-    private static final Door UNKNOWN = new Door(null, null, null);
+  public record Door(
+      List<PaymentPart> recorded,
+      Integer cashStepPence,
+      String soldBy,
+      @JsonView(FeatureLevel.Level13.class) Long tipPence) {
+    private static final Door UNKNOWN = new Door(null, null, null, null);
 
     public Door {
       recorded = recorded == null ? null : List.copyOf(recorded);
@@ -115,6 +123,8 @@ public record OrderPayment(
     PaymentMethod method =
         isStated && !atDoor.isEmpty() ? PaymentPart.mainMethod(atDoor) : account.method();
     Integer cashStep = placed.billing() == null ? null : placed.billing().cashStepPence();
+    long tipPence =
+        account.wasCompleted() || placed.wasPaidAtOnce() ? account.tipInPersonPence() : 0;
     boolean isAsPaid = !isStated && wasHandedOverAsPaid(account);
     OrderPayment payment =
         new OrderPayment(
@@ -135,7 +145,8 @@ public record OrderPayment(
             new Door(
                 isStated ? atDoor : null,
                 cashStep,
-                placed.counter() == null ? null : placed.counter().soldBy()),
+                placed.counter() == null ? null : placed.counter().soldBy(),
+                tipPence == 0 ? null : tipPence),
             said == null ? null : said.chargedAtOnce());
     return payment.equals(AT_DOOR) ? null : payment;
   }

@@ -55,13 +55,13 @@ final class ReceiptIssuer {
 
   /** For an order that is sold and paid. Issues a receipt unless the last one says the same. */
   void issueIfChanged(
-      OrderContents contents, long tipAtDoorPence, PostingRules rules, boolean isHandedOver) {
+      OrderContents contents, long tipChangePence, PostingRules rules, boolean isHandedOver) {
     // A hold counts here, so that its capture leaves the credit notes alone.
     isSaleClosed |= isHandedOver;
     if (rules.isHeld()) {
       return;
     }
-    OrderContents invoiced = hasCreditedChange ? withoutCreditedChanges(tipAtDoorPence) : contents;
+    OrderContents invoiced = hasCreditedChange ? withoutCreditedChanges(tipChangePence) : contents;
     IssuedReceipt next = IssuedReceipt.of(invoiced, rules.account().payments(), isHandedOver);
     if (issued.isEmpty() || !issued.get(issued.size() - 1).saysTheSameAs(next)) {
       issued.add(next);
@@ -69,10 +69,10 @@ final class ReceiptIssuer {
   }
 
   /** Most later events are refunds, which change no price, so the last result is kept. */
-  private OrderContents withoutCreditedChanges(long tipAtDoorPence) {
-    if (cachedContents == null || cachedTipPence != tipAtDoorPence) {
-      cachedContents = OrderContents.of(placed, invoicedChanges).plusTip(tipAtDoorPence);
-      cachedTipPence = tipAtDoorPence;
+  private OrderContents withoutCreditedChanges(long tipChangePence) {
+    if (cachedContents == null || cachedTipPence != tipChangePence) {
+      cachedContents = OrderContents.of(placed, invoicedChanges).plusTip(tipChangePence);
+      cachedTipPence = tipChangePence;
     }
     return cachedContents;
   }

@@ -2,6 +2,7 @@ package grapevine.frontend.api.payments;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterEndpointWrapper;
@@ -85,7 +86,10 @@ record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
   }
 
   private CompletableFuture<Reply> answer(ApiCallContext call, Class<? extends Correction> type) {
-    return command(call, call.body(type))
+    Correction request = call.body(type);
+    boolean namesTip = request instanceof Correction.OfPayments right && right.tipPence() != null;
+    return call.whenOn(namesTip ? FeatureLevel.CORRECTED_TIPS : FeatureLevel.NONE)
+        .thenCompose(on -> command(call, request))
         .thenCompose(command -> allowed(call, command).thenCompose(ready -> make(call, command, 0)))
         .thenCompose(waits -> OrderApi.changed(call, waits));
   }

@@ -29,6 +29,9 @@ public final class FeatureLevel {
   /** An order for a later day takes its portions only when that day begins. */
   public static final int PROMISED_PORTIONS = 13;
 
+  /** A reservation follows its order's account, so a refund of all dishes returns the voucher. */
+  public static final int REFUNDS_RETURN_VOUCHERS = 13;
+
   /** Audit entries for a confirmed date, and retired processes that no date makes us forget. */
   public static final int TRUSTED_DATE = 13;
 

@@ -32,6 +32,7 @@ import java.util.TreeMap;
  * @param quarter the time slot to move to, even if it is full; else null, and not written
  * @param accepted true if the kitchen has accepted an order whose portions are only promised, so
  *     that they are taken now; else null, and not written
+ * @param voucherCheck null, and then not written, unless the reservation has one
  */
 public record AdjustReservation(
     String orderId,
@@ -42,7 +43,8 @@ public record AdjustReservation(
     long atMillis,
     @JsonInclude(JsonInclude.Include.NON_NULL) Uncounted uncounted,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long quarter,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean accepted)
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean accepted,
+    @JsonInclude(JsonInclude.Include.NON_NULL) VoucherCheck voucherCheck)
     implements ForcedOperation, OrderEvent {
   /**
    * What an order needs that was placed without a majority. It gets that even beyond the limits.
@@ -76,7 +78,7 @@ public record AdjustReservation(
       SortedMap<String, Long> left,
       boolean mayCancel,
       long atMillis) {
-    this(orderId, turn, to, left, mayCancel, atMillis, null, null, null);
+    this(orderId, turn, to, left, mayCancel, atMillis, null, null, null, null);
   }
 
   public AdjustReservation {
@@ -87,6 +89,9 @@ public record AdjustReservation(
 
   @Override
   public int level() {
+    if (voucherCheck != null) {
+      return FeatureLevel.REFUNDS_RETURN_VOUCHERS;
+    }
     return accepted != null || (uncounted != null && uncounted.laterDayMillis != null)
         ? FeatureLevel.PROMISED_PORTIONS
         : ForcedOperation.super.level();

@@ -48,7 +48,9 @@ final class CustomerHistory {
     this.restaurantId = restaurantId;
   }
 
-  /** An order that ended without being completed, or was refunded in full, does not count. */
+  /**
+   * An order that ended without being completed, or whose dishes were all refunded, does not count.
+   */
   boolean hasOrdered() throws CommittedState.Outdated {
     for (int i = 0; hasRow(i); i++) {
       if (statusUnlessLost(rows.get(i)).isPresent()) {
@@ -117,7 +119,8 @@ final class CustomerHistory {
 
   private Optional<OrderStatus> statusUnlessLost(OperationRow row) throws CommittedState.Outdated {
     return order(row)
-        .filter(found -> !found.order().wasRefundedInFull())
+        .filter(
+            found -> found.order().refunds().isEmpty() || !found.account().areAllDishesRefunded())
         .map(OrderReader.Found::exactStatus)
         .filter(status -> !status.isLost());
   }

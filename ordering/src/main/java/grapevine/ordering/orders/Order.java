@@ -12,7 +12,6 @@ import grapevine.ordering.books.CashRounding;
 import grapevine.ordering.migration.OldBooks;
 import grapevine.ordering.offers.AppliedOffer;
 import grapevine.ordering.payments.PaymentMethod;
-import grapevine.ordering.payments.Refund;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DriverPolicy;
 import java.util.ArrayList;
@@ -373,11 +372,6 @@ public record Order(
     return Stream.concat(Stream.of(online), paidAtDoor().stream())
         .filter(part -> part.pence() > 0)
         .toList();
-  }
-
-  boolean wasRefundedInFull() {
-    return balance.refundablePence() == 0
-        && refunds().stream().anyMatch(it -> !it.automatic() && it.state() != Refund.State.STOPPED);
   }
 
   /** Null if nobody has said how it is paid. */

@@ -193,6 +193,35 @@ public final class OrderAccount {
     return !rules.isCancelled() && !contentsToCook().lines().equals(contents.lines());
   }
 
+  /** Whether the sale counts although the order has ended, because no manager has allowed that. */
+  public boolean standsAlthoughCancelled() {
+    return status.isLost()
+        && !rules.isCancelled()
+        && operations.stream().anyMatch(VoidTap::waitsForManager);
+  }
+
+  /**
+   * Whether refunds have taken every dish off the sale, whatever is left of fees and tip. A dish
+   * that a discount has made free has no price to refund. It goes with the others if those are
+   * refunded by amount, which is for the whole order, but not if a refund names only them.
+   */
+  public boolean areAllDishesRefunded() {
+    List<Integer> dishes =
+        IntStream.range(0, contents.lines().size())
+            .filter(place -> contents.lines().get(place).linePence() > 0)
+            .boxed()
+            .toList();
+    if (dishes.isEmpty() || dishes.stream().anyMatch(it -> rules.soldPence(numberOfLine(it)) > 0)) {
+      return false;
+    }
+    List<Integer> unnamed =
+        dishes.stream().filter(it -> rules.refundablePortions(numberOfLine(it)) > 0).toList();
+    return unnamed.isEmpty()
+        || contents.breakdown().lines().stream()
+            .anyMatch(
+                it -> it.grossPence() > 0 && it.line() != null && unnamed.contains(it.line()));
+  }
+
   public Account account() {
     return rules.account();
   }

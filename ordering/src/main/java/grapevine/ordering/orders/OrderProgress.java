@@ -390,20 +390,24 @@ public record OrderProgress(
   }
 
   /**
-   * Whether it has more or less of its reservation than it should, or the wrong time slot or kind
-   * of portions.
+   * Whether its reservation is wrong or missing, or its account has to be read for its voucher.
    *
    * @param has null without a reservation. A state that was read to be shown does not know it
    */
   boolean needsAdjustment(Reservation has) {
     if (has != null) {
-      return has.reserved() != rightlyReserved()
-          || newQuarter(has) != null
-          || mustTakePromised(has);
+      return needsOtherResources(has)
+          || (has.voucherCheck() != null && has.voucherCheck().isOutdated(this));
     }
     return placed.facts != null
         && placed.facts.needsLateCount()
         && rightlyReserved() != ReservedResources.NOTHING;
+  }
+
+  /** Whether it has more or less than it should, or the wrong time slot or kind of portions. */
+  boolean needsOtherResources(Reservation has) {
+    boolean hasWrongAmount = has.reserved() != rightlyReserved();
+    return hasWrongAmount || newQuarter(has) != null || mustTakePromised(has);
   }
 
   /** Whether the kitchen has accepted the order, but its portions are still only promised. */

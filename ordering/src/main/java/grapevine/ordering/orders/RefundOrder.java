@@ -115,6 +115,7 @@ public record RefundOrder(
       if (!MoneyJournal.hasVersion(postings.version(), orderId, state)) {
         return new ForcedResult.AccountChanged();
       }
+      new ReservationRules(state).startVoucherCheck(orderId);
       return new PaymentRules(state).refund(orderId, restaurantId, parts(), postings.seen());
     }
     if (byLine != null && !MoneyJournal.hasVersion(byLine.journalItems, orderId, state)) {

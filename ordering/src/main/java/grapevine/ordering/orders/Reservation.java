@@ -16,6 +16,8 @@ import java.util.stream.Stream;
  * @param voucher null unless the order uses a voucher whose uses are counted
  * @param quarter null unless the order is counted for a {@link QuarterHour}
  * @param offers the uses of the restaurant's offers; empty, and then not written, if there are none
+ * @param voucherCheck null, and then not written, if it has no uses. Also null for an older order
+ *     until that is refunded, and {@code reserved} then says whether the uses count
  */
 public record Reservation(
     int turn,
@@ -24,7 +26,18 @@ public record Reservation(
     List<Portions> portions,
     ReservedVoucher voucher,
     Long quarter,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ReservedVoucher> offers) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ReservedVoucher> offers,
+    @JsonInclude(JsonInclude.Include.NON_NULL) VoucherCheck voucherCheck) {
+  public Reservation(
+      int turn,
+      ReservedResources reserved,
+      String restaurantId,
+      List<Portions> portions,
+      ReservedVoucher voucher,
+      Long quarter,
+      List<ReservedVoucher> offers) {
+    this(turn, reserved, restaurantId, portions, voucher, quarter, offers, null);
+  }
 
   public Reservation {
     portions = List.copyOf(portions);
@@ -34,6 +47,15 @@ public record Reservation(
   /** The uses of its voucher and its offers. */
   List<ReservedVoucher> uses() {
     return Stream.concat(Stream.ofNullable(voucher), offers.stream()).toList();
+  }
+
+  /** Whether its {@link #uses} count against the limits now. */
+  boolean holdsUses() {
+    return voucherCheck == null ? reserved == ReservedResources.ALL : voucherCheck.areUsed();
+  }
+
+  Reservation with(VoucherCheck check) {
+    return new Reservation(turn, reserved, restaurantId, portions, voucher, quarter, offers, check);
   }
 
   /**
@@ -52,7 +74,8 @@ public record Reservation(
   }
 
   Reservation after(ReservedResources now) {
-    return new Reservation(turn + 1, now, restaurantId, portions, voucher, quarter, offers);
+    return new Reservation(
+        turn + 1, now, restaurantId, portions, voucher, quarter, offers, voucherCheck);
   }
 
   /** Portions from before a dish's last stocktake no longer count, so they are replaced. */
@@ -65,7 +88,14 @@ public record Reservation(
       all.put(key, each.withCount(before + each.count));
     }
     return new Reservation(
-        turn, reserved, restaurantId, List.copyOf(all.values()), voucher, quarter, offers);
+        turn,
+        reserved,
+        restaurantId,
+        List.copyOf(all.values()),
+        voucher,
+        quarter,
+        offers,
+        voucherCheck);
   }
 
   /** Whether any of its portions are only promised for a later day. */
@@ -75,11 +105,13 @@ public record Reservation(
 
   Reservation withoutPromises() {
     List<Portions> taken = portions.stream().filter(each -> each.laterDayMillis == null).toList();
-    return new Reservation(turn, reserved, restaurantId, taken, voucher, quarter, offers);
+    return new Reservation(
+        turn, reserved, restaurantId, taken, voucher, quarter, offers, voucherCheck);
   }
 
   Reservation withQuarter(long counted) {
-    return new Reservation(turn, reserved, restaurantId, portions, voucher, counted, offers);
+    return new Reservation(
+        turn, reserved, restaurantId, portions, voucher, counted, offers, voucherCheck);
   }
 
   /**
@@ -93,6 +125,7 @@ public record Reservation(
       unassigned.computeIfPresent(taken.itemId, (same, before) -> before - count);
       fewer.add(taken.withCount(count));
     }
-    return new Reservation(turn, reserved, restaurantId, fewer, voucher, quarter, offers);
+    return new Reservation(
+        turn, reserved, restaurantId, fewer, voucher, quarter, offers, voucherCheck);
   }
 }

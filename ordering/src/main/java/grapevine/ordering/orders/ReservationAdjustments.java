@@ -68,7 +68,16 @@ public final class ReservationAdjustments implements AutoCloseable {
       AdjustReservation.Uncounted needs = AdjustReservation.Uncounted.of(found.get().placed());
       return new OrderQuery.FoundAdjustment(
           new AdjustReservation(
-              orderId, 0, right, left(order), false, order.placedAtMillis(), needs, null, null),
+              orderId,
+              0,
+              right,
+              left(order),
+              false,
+              order.placedAtMillis(),
+              needs,
+              null,
+              null,
+              null),
           true);
     }
     OrderStatus status = found.get().exactStatus();
@@ -76,6 +85,10 @@ public final class ReservationAdjustments implements AutoCloseable {
     boolean isReopenedInKitchen =
         has != right && !status.isFinal() && status != OrderStatus.OUT_FOR_DELIVERY;
     Long quarter = found.get().progress().newQuarter(reservation.get());
+    VoucherCheck check =
+        reservation.get().voucherCheck() == null
+            ? null
+            : VoucherCheck.of(found.get().progress(), found.get().account());
     long lastMillis = order.lastEventMillis();
     AdjustReservation adjustment =
         new AdjustReservation(
@@ -87,10 +100,18 @@ public final class ReservationAdjustments implements AutoCloseable {
             lastMillis + 1,
             null,
             quarter,
-            found.get().progress().mustTakePromised(reservation.get()) ? true : null);
+            found.get().progress().mustTakePromised(reservation.get()) ? true : null,
+            check);
     // Until the order has settled, a kitchen beyond a split network may be cooking it.
     boolean isGivingBack = right.compareTo(has) < 0;
-    return new OrderQuery.FoundAdjustment(adjustment, !isGivingBack || order.settled());
+    boolean isReturningUses = check != null && !check.areUsed() && reservation.get().holdsUses();
+    // A member that lacks one of the order's events would undo a check that changes nothing else.
+    boolean isOnlyChecking =
+        check != null
+            && check.areUsed() == reservation.get().holdsUses()
+            && !found.get().progress().needsOtherResources(reservation.get());
+    boolean mustSettle = isGivingBack || isReturningUses || isOnlyChecking;
+    return new OrderQuery.FoundAdjustment(adjustment, !mustSettle || order.settled());
   }
 
   /** A dish that was taken off has run out, so only what is left of it can come back. */

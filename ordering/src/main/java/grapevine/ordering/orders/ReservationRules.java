@@ -1,5 +1,6 @@
 package grapevine.ordering.orders;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
@@ -77,8 +78,25 @@ final class ReservationRules {
       vouchers.rememberRefusedNumber(order.customerId(), automaticUses(order, wanted));
       return refusal.get();
     }
-    change(order.orderId(), wanted, ReservedResources.ALL);
+    change(order.orderId(), checked(wanted), ReservedResources.ALL, null);
     return ForcedResult.DONE;
+  }
+
+  /** Lets a refund return the voucher of an order that was placed before refunds did so. */
+  void startVoucherCheck(String orderId) {
+    find(orderId).filter(this::lacksVoucherCheck).ifPresent(older -> keep(orderId, checked(older)));
+  }
+
+  private Reservation checked(Reservation reservation) {
+    return lacksVoucherCheck(reservation)
+        ? reservation.with(VoucherCheck.byStatus(reservation.reserved()))
+        : reservation;
+  }
+
+  private boolean lacksVoucherCheck(Reservation reservation) {
+    return reservation.voucherCheck() == null
+        && !reservation.uses().isEmpty()
+        && state.level() >= FeatureLevel.REFUNDS_RETURN_VOUCHERS;
   }
 
   /** Takes all portions of the added dishes, or none. They go back with those of the order. */
@@ -167,8 +185,12 @@ final class ReservationRules {
       quarters.take(before, places);
     }
     Optional<ForcedResult> refusal =
-        adjust.mayCancel() ? refusalAgain(before, adjust.atMillis()) : Optional.empty();
-    change(adjust.orderId(), before, refusal.isPresent() ? before.reserved() : adjust.to());
+        adjust.mayCancel() ? refusalAgain(before, adjust) : Optional.empty();
+    if (refusal.isPresent()) {
+      change(adjust.orderId(), before, before.reserved(), before.voucherCheck());
+    } else {
+      change(adjust.orderId(), before, adjust.to(), adjust.voucherCheck());
+    }
     return refusal.orElse(ForcedResult.DONE);
   }
 
@@ -184,12 +206,16 @@ final class ReservationRules {
         null);
   }
 
-  private Optional<ForcedResult> refusalAgain(Reservation before, long nowMillis) {
+  private Optional<ForcedResult> refusalAgain(Reservation before, AdjustReservation adjust) {
     Optional<ForcedResult> soldOut =
         before.reserved() == ReservedResources.NOTHING
-            ? stock.refusal(before, nowMillis)
+            ? stock.refusal(before, adjust.atMillis())
             : Optional.empty();
-    return soldOut.or(() -> vouchers.refusal(before.uses())).or(() -> quarters.refusal(before));
+    boolean needsUses =
+        !before.holdsUses() && (adjust.voucherCheck() == null || adjust.voucherCheck().areUsed());
+    return soldOut
+        .or(() -> vouchers.refusal(needsUses ? before.uses() : List.of()))
+        .or(() -> quarters.refusal(before));
   }
 
   ForcedResult reserve(ReserveSlots reserve) {
@@ -218,15 +244,24 @@ final class ReservationRules {
         .orElse(true);
   }
 
-  private void change(String orderId, Reservation before, ReservedResources to) {
+  /**
+   * @param check null if {@code to} says whether the uses count
+   */
+  private void change(
+      String orderId, Reservation before, ReservedResources to, VoucherCheck check) {
+    Reservation after = before.after(to);
+    if (before.voucherCheck() != null) {
+      after = after.with(check == null ? VoucherCheck.byStatus(to) : check);
+    }
     stock.take(
         before,
         share(to, ReservedResources.PORTIONS)
             - share(before.reserved(), ReservedResources.PORTIONS));
     int times = share(to, ReservedResources.ALL) - share(before.reserved(), ReservedResources.ALL);
-    before.uses().forEach(use -> vouchers.take(use, times));
     quarters.take(before, times);
-    keep(orderId, before.after(to));
+    int uses = Boolean.compare(after.holdsUses(), before.holdsUses());
+    before.uses().forEach(use -> vouchers.take(use, uses));
+    keep(orderId, after);
   }
 
   private static int share(ReservedResources reserved, ReservedResources part) {

@@ -15,6 +15,7 @@ import grapevine.ordering.offers.Reward;
 import grapevine.ordering.offers.SetOffer;
 import grapevine.ordering.orders.AdjustReservation;
 import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.ReservationAdjustments;
 import grapevine.ordering.orders.ReservedResources;
 import java.util.List;
 import java.util.Map;
@@ -208,6 +209,66 @@ class OfferApiTest {
   }
 
   @Test
+  void an_order_whose_dishes_are_all_refunded_earns_no_stamp_although_its_tip_stays() {
+    createThirdCoffee();
+    JsonNode order = orderAsQuoted("ann", shop.basket(coffee, naan).put("tipPence", 100));
+    complete(order);
+    refund(order, "'lines':[{'line':0,'quantity':1}]");
+    assertThat(ordersCounted("ann")).isOne();
+
+    refund(order, "'lines':[{'line':1,'quantity':1}]");
+
+    assertThat(ordersCounted("ann")).isZero();
+  }
+
+  @Test
+  void a_refund_of_all_dishes_returns_the_voucher_once() {
+    shop.issueVoucher("LUCKY", 200, 1, 1);
+    ObjectNode basket = shop.basket(curry).put("voucher", "LUCKY");
+    JsonNode order = orderAsQuoted("ann", basket);
+    complete(order);
+    refund(order, "'pence':100");
+    assertThat(shop.order("ann", basket).refusal()).isEqualTo("409 VOUCHER_USED_UP");
+
+    refund(order, "'pence':580");
+    assertThat(offers(orderAsQuoted("ann", basket))).containsExactly("LUCKY");
+
+    String path = "/v1/orders/" + order.path("id").asText() + "/cancel";
+    done(shop.post(path, json("{'reason':'Wrong'}"), frontEnd.bearer("olga", Role.OPERATOR)));
+    adjustReservations();
+    assertThat(shop.order("bob", basket).refusal()).isEqualTo("409 VOUCHER_USED_UP");
+  }
+
+  @Test
+  void a_refund_of_the_tip_does_not_return_a_voucher_that_has_paid_for_all_dishes() {
+    shop.issueVoucher("LUCKY", 900, 1, 1);
+    ObjectNode basket = shop.basket(curry).put("voucher", "LUCKY").put("tipPence", 100);
+    JsonNode order = orderAsQuoted("ann", basket);
+    complete(order);
+
+    refund(order, "'pence':100");
+
+    assertThat(shop.order("ann", basket).refusal()).isEqualTo("409 VOUCHER_USED_UP");
+  }
+
+  @Test
+  void a_reward_comes_back_with_the_whole_order_but_not_with_the_dish_beside_it() {
+    createThirdCoffee();
+    for (String customer : List.of("ann", "bob")) {
+      complete(orderAsQuoted(customer, shop.basket(coffee)));
+      complete(orderAsQuoted(customer, shop.basket(coffee)));
+      JsonNode rewarded = orderAsQuoted(customer, shop.basket(coffee, naan));
+      complete(rewarded);
+      refund(
+          rewarded, customer.equals("ann") ? "'pence':300" : "'lines':[{'line':1,'quantity':1}]");
+    }
+
+    assertThat(offers(orderAsQuoted("ann", shop.basket(coffee)))).containsExactly("Third coffee");
+    assertThat(offers(orderAsQuoted("ann", shop.basket(coffee)))).isEmpty();
+    assertThat(offers(orderAsQuoted("bob", shop.basket(coffee)))).isEmpty();
+  }
+
+  @Test
   void a_code_may_have_any_letters_and_is_found_however_it_is_typed() {
     create(amount("Green", "'code':'gr\u00fcn10'"));
 
@@ -367,6 +428,19 @@ class OfferApiTest {
 
   private void complete(JsonNode order) {
     shop.work(order.path("id").asText(), COMPLETE);
+  }
+
+  private void refund(JsonNode order, String what) {
+    String path = "/v1/orders/" + order.path("id").asText() + "/refunds";
+    done(shop.post(path, json("{'reason':'Cold'," + what + "}"), shop.owner()));
+    adjustReservations();
+  }
+
+  /** As the job of the replica managers does. */
+  private void adjustReservations() {
+    ReservationAdjustments adjustments = new ReservationAdjustments(frontEnd.cluster().states());
+    adjustments.next().forEach(frontEnd.cluster()::force);
+    assertThat(adjustments.isAny()).isFalse();
   }
 
   private void cancel(String customer, JsonNode order) {

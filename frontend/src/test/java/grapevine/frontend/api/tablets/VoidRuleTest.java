@@ -12,6 +12,7 @@ import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.accounts.SetStaffRole;
 import grapevine.ordering.accounts.StaffRole;
+import grapevine.ordering.orders.ReservationAdjustments;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -249,6 +250,28 @@ class VoidRuleTest {
       assertThat(two.person("mia").download(two.at + file))
           .contains(",Sold by,Voided by,Voided on,Allowed by\r\n", ",kim,lee,Kitchen,mia\r\n");
     }
+  }
+
+  @Test
+  void t9_a_code_stays_used_until_a_manager_allows_the_cancellation() {
+    String offer =
+        "{'name':'Once','code':'ONCE','atCounter':true,'reward':{'type':'AMOUNT','pence':100},'conditions':{'limit':1}}";
+    done(two.person("mia").post(two.at + "/offers", offer));
+    String withCode = ((ObjectNode) two.sale().get("counter")).put("voucher", "ONCE").toString();
+    sale =
+        "/v1/orders/"
+            + done(two.person("kim").post("/v1/counter-orders", withCode)).path("id").asText();
+    ReservationAdjustments adjustments = new ReservationAdjustments(frontEnd.cluster().states());
+
+    waiting(two.person("lee").post(sale + "/cancel", REASON));
+    adjustments.next().forEach(frontEnd.cluster()::force);
+    assertThat(adjustments.isAny()).isFalse();
+    assertThat(two.person("kim").post("/v1/counter-orders", withCode).refusal())
+        .isEqualTo("409 VOUCHER_USED_UP");
+
+    done(decide(0, "VOIDED"));
+    adjustments.next().forEach(frontEnd.cluster()::force);
+    done(two.person("kim").post("/v1/counter-orders", withCode));
   }
 
   @Test

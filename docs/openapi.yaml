@@ -10979,6 +10979,7 @@ components:
         replaces: {type: string, description: The `receiptNumber` of the receipt that this one replaces}
         replacedBy: {type: string, description: 'The `receiptNumber` of the receipt that has replaced this one, which then lists no `refunds`'}
         status: {type: string, description: The order's status}
+        saleStands: {const: true, description: 'Present if the order is CANCELLED, but no manager has allowed that. The receipt is then still valid'}
         seller:
           type: object
           additionalProperties: false

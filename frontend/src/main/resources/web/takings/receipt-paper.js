@@ -76,11 +76,11 @@ const sellerOf = ({seller}) => h('div', {id: 'seller'}, h('p', {}, h('strong', {
   seller.address && h('p', {class: 'typed'}, seller.address),
   seller.vatNumber && h('p', {}, capital(t('{{tax}} number {{number}}', {...TAX, number: seller.vatNumber}))));
 
-const head = ({seller, number, receiptNumber, orderId, placedAt, suppliedAt, status}) => h('div', {class: 'head'}, sellerOf({seller}),
+const head = ({seller, number, receiptNumber, orderId, placedAt, suppliedAt, status, saleStands}) => h('div', {class: 'head'}, sellerOf({seller}),
   h('div', {}, h('p', {}, t('Order {{number}}', {number})), receiptNumber && h('p', {}, t('Receipt {{number}}', {number: receiptNumber})),
     h('p', {class: 'soft small'}, orderId), h('p', {}, t('Placed {{time}}', {time: fullDate(placedAt)})),
     h('p', {}, suppliedAt ? t('Supplied {{time}}', {time: fullDate(suppliedAt)}) : statusText(status)),
-    suppliedAt && status === 'CANCELLED' && h('p', {}, h('strong', {}, statusText(status)))));
+    suppliedAt && status === 'CANCELLED' && !saleStands && h('p', {}, h('strong', {}, statusText(status)))));
 
 function goods({lines, seller, addedTax}) {
   const hasVat = Boolean(seller.vatNumber || addedTax);

@@ -1,7 +1,9 @@
 package grapevine.ordering.takings;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.region.Translator;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.offers.AppliedOffer;
@@ -27,6 +29,7 @@ import java.util.Optional;
  * @param receiptNumber null for a summary, and for an order without fixed receipts
  * @param replaces the number of the order's previous receipt; null if there is none
  * @param replacedBy the same for its next one
+ * @param saleStands true if the order is cancelled, but no manager has allowed that; else null
  * @param suppliedAt when the order was completed, or else paid at the counter; null before that
  * @param offers empty, and then not written, if the order lists none
  * @param vat empty if the seller had no VAT number when the order was placed, and added no tax
@@ -45,6 +48,7 @@ public record Receipt(
     String replaces,
     String replacedBy,
     String status,
+    @JsonView(FeatureLevel.Level13.class) Boolean saleStands,
     Seller seller,
     String placedAt,
     String suppliedAt,
@@ -160,6 +164,7 @@ public record Receipt(
         basis.replaces(),
         basis.replacedBy(),
         order.status(),
+        basis.standsAlthoughCancelled() ? true : null,
         seller,
         order.placedAt(),
         basis.suppliedAt(),

@@ -34,7 +34,8 @@ record ReceiptBasis(
     @Nullable String number,
     @Nullable String replaces,
     @Nullable String replacedBy,
-    List<String> history) {
+    List<String> history,
+    boolean standsAlthoughCancelled) {
 
   static ReceiptBasis newest(Order order, OrderAccount account, Translator translator) {
     return account.receipts().isEmpty()
@@ -61,7 +62,7 @@ record ReceiptBasis(
       history.add(
           translator.text(
               "This receipt was replaced by receipt {{number}}.", Map.of("number", replacedBy)));
-    } else if (account.status().isLost()) {
+    } else if (account.status().isLost() && !account.standsAlthoughCancelled()) {
       history.add(translator.text("The sale was cancelled after this receipt was issued."));
     } else if (!issued.lists(account.contents())) {
       history.add(translator.text("The order has changed since this receipt was issued."));
@@ -83,7 +84,8 @@ record ReceiptBasis(
         numberOf(account, count),
         replaces,
         replacedBy,
-        history);
+        history,
+        account.standsAlthoughCancelled());
   }
 
   /** For an order that is not paid yet, and for every order without fixed receipts. */
@@ -95,7 +97,7 @@ record ReceiptBasis(
     long collectedPence = order.balance().collectedPence();
     boolean isRounded =
         collectedPence > 0 && collectedPence != order.totalPence() && order.payment() != null;
-    String soldAt = order.isSold() ? order.placedAt() : null;
+    String soldAt = isSold(order, account) ? order.placedAt() : null;
     return new ReceiptBasis(
         OrderContents.of(order),
         paid,
@@ -105,7 +107,8 @@ record ReceiptBasis(
         null,
         null,
         null,
-        List.of());
+        List.of(),
+        account.standsAlthoughCancelled());
   }
 
   private static Optional<String> whyNoReceipt(
@@ -114,7 +117,7 @@ record ReceiptBasis(
       return Optional.of(
           translator.text("TEST: this is not a receipt, because no money has moved."));
     }
-    if (!order.isSold()) {
+    if (!isSold(order, account)) {
       return Optional.of(
           translator.text("This is not a receipt, because the order is not completed."));
     }
@@ -130,6 +133,10 @@ record ReceiptBasis(
             translator.text(
                 "This is not a receipt yet: the money is held, and has not been taken."))
         : Optional.empty();
+  }
+
+  private static boolean isSold(Order order, OrderAccount account) {
+    return order.isSold() || account.standsAlthoughCancelled();
   }
 
   private static String numberOf(OrderAccount account, int count) {

@@ -274,6 +274,23 @@ class VoidRuleTest {
     done(two.person("kim").post("/v1/counter-orders", withCode));
   }
 
+  @ParameterizedTest
+  @CsvSource({"SALE_STANDS, true", "VOIDED, false"})
+  void t9_a_receipt_says_that_its_sale_is_cancelled_only_if_a_manager_allows_that(
+      String decision, boolean stands) {
+    String cancelled = "The sale was cancelled";
+    waiting(tap(by("lee", 0), "cancel"));
+    JsonNode receipt = done(two.person("mia").get(sale + "/receipt"));
+    assertThat(receipt.path("saleStands").asBoolean()).isTrue();
+    assertThat(receipt.path("notes").toString()).doesNotContain(cancelled);
+
+    done(decide(0, decision));
+
+    receipt = done(two.person("mia").get(sale + "/receipt"));
+    assertThat(receipt.has("saleStands")).isEqualTo(stands);
+    assertThat(receipt.path("notes").toString().contains(cancelled)).isEqualTo(!stands);
+  }
+
   @Test
   void t9_a_pin_allows_a_void_of_a_closed_day_and_the_next_till_pays() {
     cashUp();

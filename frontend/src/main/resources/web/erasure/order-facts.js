@@ -63,7 +63,7 @@ const LABELS = {
   payBy: dated(t('Payment deadline')),
   openedAt: dated(t('Sent to the kitchen')),
   dispute: [t('Dispute'), word],
-  refunds: [t('Refunds'), (refunds, order) => list(refunds, ({at, pence, state, reason}) => [`${fullDate(at)}: ${money(pence)} (${refundState(state, order)})`, because(reason)])],
+  refunds: [t('Refunds'), refunds => list(refunds, ({at, pence, state, reason}) => [`${fullDate(at)}: ${money(pence)} (${refundState(state)})`, because(reason)])],
   courierName: t('Courier'),
   events: [t('Order history_of one order'), (events, order) => list(events, ({status, at, by, reason}) => [`${fullDate(at)} · ${role(by)} · ${statusOf(order, status)}`, because(reason)])],
   currency: t('Currency'),

@@ -40,7 +40,7 @@ function oneCase(path, order, found) {
     if (body) {
       await post(target, body, {key}).then(() => {
         tick.remove();
-        isOwed && fill(story, h('p', {}, t('Refund of {{amount}}: {{state}}', {amount: money(found.pence), state: refundState('BY_HAND', order)})));
+        isOwed && fill(story, h('p', {}, t('Refund of {{amount}}: {{state}}', {amount: money(found.pence), state: refundState('BY_HAND')})));
         fill(said, notice('good', h('p', {}, t('Resolved.')))).focus();
       }, problem => fill(said, complaint(problem)));
     }

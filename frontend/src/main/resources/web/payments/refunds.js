@@ -19,13 +19,13 @@ const STATES = {
 const BY_HAND = {CASH: t('cash'), CARD_AT_DOOR: t('card')};
 const NOTES_PATIENCE_MILLIS = 2_000;
 
-export const refundState = (state, order) => state === 'DONE' && order.payment?.chargedAtOnce ? t('sent to the bank account') : STATES[state] ?? state;
+export const refundState = state => STATES[state] ?? state;
 
 /** @param after (refund) => what stands below it */
 export function refundList(order, after = () => null) {
   const refunds = order.payment?.refunds ?? [];
   return refunds.length > 0 && h('ul', {class: 'plain refunds', 'aria-label': t('Refunds')}, refunds.map(refund => h('li', {'data-state': refund.state},
-    h('p', {}, h('strong', {}, t('Refund of {{amount}}: {{state}}', {amount: money(refund.pence), state: refundState(refund.state, order)})),
+    h('p', {}, h('strong', {}, t('Refund of {{amount}}: {{state}}', {amount: money(refund.pence), state: refundState(refund.state)})),
       h('span', {class: 'soft small'}, BY_HAND[refund.method] && ` · ${BY_HAND[refund.method]}`, ` · ${when(refund.at)}`)),
     refund.reason && h('p', {class: 'typed small'}, reasonText(refund.reason)), after(refund))));
 }

@@ -32,7 +32,7 @@ export function reasonsToEnd({status, service, note, lines}) {
 const presets = () => new Map([
   [NO_PROOF_OF_AGE, t('No proof of age was shown')],
   ['It was not paid in time.', t('It was not paid in time.')],
-  ['Nothing is to be paid online for this order.', t('Nothing is to be paid online for this order.')],
+  ['Nothing is to be paid online for this order.', t('The online payment is no longer due, so it goes back.')],
   ['Dishes were taken off the order.', t('Dishes were taken off the order.')],
   ['It had already ended, and its dishes, voucher or time have gone to another order.',
     t('It had already ended, and its dishes, voucher or time have gone to another order.')],

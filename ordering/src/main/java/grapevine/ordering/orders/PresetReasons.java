@@ -11,11 +11,14 @@ public final class PresetReasons {
   public static final String BLOCKED = "We cannot take this order. Please call us.";
   static final String NOT_COLLECTED = "The order was not collected.";
 
+  /** Payment records have stored these words, which puzzle a customer who has paid. */
+  private static final String WHOLE_PAYMENT_RETURNED =
+      "Nothing is to be paid online for this order.";
+
   private static final Set<String> ALL =
       Set.of(
           "No proof of age was shown",
           "It was not paid in time.",
-          "Nothing is to be paid online for this order.",
           "Dishes were taken off the order.",
           "It had already ended, and its dishes, voucher or time have gone to another order.",
           "We are too busy right now.",
@@ -36,6 +39,9 @@ public final class PresetReasons {
 
   /** A typed reason stays as it is, even if the catalogue happens to have its words. */
   public static String shown(String reason, Translator translator) {
+    if (reason.equals(WHOLE_PAYMENT_RETURNED)) {
+      return translator.text("The online payment is no longer due, so it goes back.");
+    }
     return ALL.contains(reason) ? translator.text(reason) : reason;
   }
 }

@@ -97,7 +97,8 @@ public record MailReader(FactReader facts, ReceiptReader receipts) {
     // Most orders have no refund, and need no ledger.
     boolean hasRefunds = order.payment() != null && !order.payment().refunds().isEmpty();
     List<CreditNote> notes = hasRefunds ? receipts.creditNotes(found.get(), receipt) : null;
-    return Optional.of(OrderStatusText.of(order, receipt, notes, phone, translator));
+    OrderStatusText.OnlineSums sums = OrderStatusText.OnlineSums.of(found.get().paying().book());
+    return Optional.of(OrderStatusText.of(order, sums, receipt, notes, phone, translator));
   }
 
   Optional<RestaurantProfile> profile(String restaurantId) throws CommittedState.Outdated {

@@ -9,6 +9,7 @@ import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PresetReasons;
+import grapevine.ordering.payments.Payment;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.takings.CreditNote;
 import grapevine.ordering.takings.Receipt;
@@ -40,8 +41,26 @@ public record OrderStatusText(
     Receipt receipt,
     List<CreditNote> creditNotes) {
 
+  /**
+   * What the payment record knows, and the order does not show.
+   *
+   * @param heldPence what the customer has approved. It stays held if less is going to be captured
+   * @param unrefundedPence what is left of the charge, also after a switch to paying at the door
+   */
+  record OnlineSums(long heldPence, long unrefundedPence) {
+    /**
+     * @param payment null if the order has no payment record
+     */
+    static OnlineSums of(Payment payment) {
+      return payment == null || payment.checkout() == null
+          ? new OnlineSums(0, 0)
+          : new OnlineSums(payment.checkout().pence(), payment.refundablePence());
+    }
+  }
+
   static OrderStatusText of(
       Order order,
+      OnlineSums sums,
       Receipt receipt,
       List<CreditNote> creditNotes,
       String phone,
@@ -55,7 +74,7 @@ public record OrderStatusText(
         order.events().stream().map(Order.Event::status).distinct().toList(),
         isLost || order.arrival() == null ? null : expected(order, translator),
         isLost ? reason(order, translator) : null,
-        isLost ? moneyBack(order, translator) : moneyDue(order, translator),
+        isLost ? moneyBack(order, sums, translator) : moneyDue(order, sums, translator),
         receipt,
         creditNotes);
   }
@@ -88,16 +107,12 @@ public record OrderStatusText(
     return reason == null || reason.isBlank() ? null : PresetReasons.shown(reason, translator);
   }
 
-  private static String moneyDue(Order order, Translator translator) {
+  private static String moneyDue(Order order, OnlineSums sums, Translator translator) {
     if (order.toCollectPence() > 0) {
       OrderPayment payment = order.payment();
       if (order.isCompleted() && payment != null && payment.onlinePence() > 0) {
         if (!isCharged(order)) {
-          // Less than the hold is captured if a dish was removed.
-          return translator.text(
-                  "{{amount}} is held on your card.", amount(payment.onlinePence(), translator))
-              + " "
-              + paidInPerson(order, translator);
+          return held(order, sums, translator) + " " + paidInPerson(order, translator);
         }
         return translator.text(
             "You paid {{online}} online, and {{amount}} in person.",
@@ -120,26 +135,43 @@ public record OrderStatusText(
           ? translator.text("There is nothing to pay at the door. See the receipt.")
           : translator.text("There is nothing to pay now.");
     }
-    return isCharged(order)
-        ? paidOnline(order, translator)
+    if (isCharged(order)) {
+      return paidOnline(order, translator);
+    }
+    return order.payment().onlinePence() < sums.heldPence
+        ? held(order, sums, translator)
         : translator.text(
             "{{amount}} is held on your card. What you owe is taken when the food is ready.",
-            amount(order.payment().onlinePence(), translator));
+            amount(sums.heldPence, translator));
   }
 
-  private static String moneyBack(Order order, Translator translator) {
+  /** Less than the hold is captured if a dish was removed. */
+  private static String held(Order order, OnlineSums sums, Translator translator) {
+    String held =
+        translator.text("{{amount}} is held on your card.", amount(sums.heldPence, translator));
+    long capturePence = order.payment().onlinePence();
+    return capturePence == sums.heldPence
+        ? held
+        : held
+            + " "
+            + translator.text(
+                "{{total}} is being charged to your card.",
+                Map.of("total", translator.money(capturePence)));
+  }
+
+  private static String moneyBack(Order order, OnlineSums sums, Translator translator) {
     OrderPayment.Online online = order.payment() == null ? null : order.payment().online();
     if (order.balance().collectedPence() == 0) {
       return online == null
           ? translator.text("You have paid nothing, and there is nothing to pay.")
-          : onlineMoneyBack(order, translator);
+          : onlineMoneyBack(order, sums, translator);
     }
     return online == null || online == OrderPayment.Online.UNPAID
         ? inPersonMoneyBack(order, translator)
-        : onlineMoneyBack(order, translator) + " " + inPersonMoneyBack(order, translator);
+        : onlineMoneyBack(order, sums, translator) + " " + inPersonMoneyBack(order, translator);
   }
 
-  private static String onlineMoneyBack(Order order, Translator translator) {
+  private static String onlineMoneyBack(Order order, OnlineSums sums, Translator translator) {
     return switch (order.payment().online()) {
       case UNPAID -> translator.text("You have not paid anything.");
       // A capture that is already decided is made, and then refunded.
@@ -147,21 +179,24 @@ public record OrderStatusText(
       case RELEASING, RELEASED ->
           translator.text(
               "Nothing is taken from your card. Your bank may still show the hold for some days.");
-      case TAKEN -> paidOnline(order, translator) + " " + onlineRefunds(order, translator);
+      case TAKEN -> paidOnline(order, translator) + " " + onlineRefunds(order, sums, translator);
     };
   }
 
   private static String inPersonMoneyBack(Order order, Translator translator) {
+    // What has gone back online beyond that payment counts against this money.
     long leftPence =
-        order.refunds().stream().allMatch(OrderStatusText::returnsOnlinePayment)
-            ? order.balance().collectedPence()
-            : order.balance().refundableAtDoorPence();
-    return paidInPerson(order, translator)
-        + " "
-        + (leftPence > 0
-            ? translator.text(
-                "Ask the restaurant about the {{amount}} that it has not refunded.",
-                amount(leftPence, translator))
+        Math.min(order.balance().refundableAtDoorPence(), order.balance().refundablePence());
+    String paid = paidInPerson(order, translator) + " ";
+    if (leftPence > 0) {
+      return paid
+          + translator.text(
+              "Ask the restaurant about the {{amount}} that it has not refunded.",
+              amount(leftPence, translator));
+    }
+    return paid
+        + (order.refunds().stream().allMatch(OrderStatusText::returnsOnlinePayment)
+            ? translator.text("The refunds of your online payment cover that too.")
             : translator.text("The restaurant has refunded that."));
   }
 
@@ -184,11 +219,12 @@ public record OrderStatusText(
         "You have paid {{amount}} online.", amount(order.payment().takenPence(), translator));
   }
 
-  private static String onlineRefunds(Order order, Translator translator) {
+  private static String onlineRefunds(Order order, OnlineSums sums, Translator translator) {
     if (order.balance().owedPence() > 0) {
       return translator.text(
-          "A refund has failed, so the restaurant owes you {{amount}}.",
-          amount(order.balance().owedPence(), translator));
+              "A refund has failed, so the restaurant owes you {{amount}}.",
+              amount(order.balance().owedPence(), translator))
+          + unrefunded(sums, translator);
     }
     long pence =
         order.refunds().stream()
@@ -200,17 +236,18 @@ public record OrderStatusText(
       return translator.text(
           "No refund has been made so far. Any later refund will appear on the order's page.");
     }
-    String refunded =
-        translator.text("You will be refunded {{amount}}.", amount(pence, translator));
-    // Subtracting the refunds would leave the cents that a refund in cash has rounded off.
-    long leftPence = order.balance().refundableOnlinePence();
-    return leftPence == 0
-        ? refunded
-        : refunded
-            + " "
+    return translator.text("You will be refunded {{amount}}.", amount(pence, translator))
+        + unrefunded(sums, translator);
+  }
+
+  /** A further sentence, so that a partial refund does not read as final. Empty if it is final. */
+  private static String unrefunded(OnlineSums sums, Translator translator) {
+    return sums.unrefundedPence == 0
+        ? ""
+        : " "
             + translator.text(
                 "The other {{amount}} has not been refunded so far. Any later refund will appear on the order's page.",
-                amount(leftPence, translator));
+                amount(sums.unrefundedPence, translator));
   }
 
   private static Map<String, String> amount(long pence, Translator translator) {

@@ -165,7 +165,13 @@ class MailComposerTest {
         """
             .formatted(ID, order.status(), NAME, addedTax);
     OrderStatusText news =
-        OrderStatusText.of(order, read(receipt, Receipt.class), null, "0123", translator);
+        OrderStatusText.of(
+            order,
+            new OrderStatusText.OnlineSums(0, 0),
+            read(receipt, Receipt.class),
+            null,
+            "0123",
+            translator);
     return composer(translator).ofOrder(notification(occasion), order, news, quotes, null);
   }
 

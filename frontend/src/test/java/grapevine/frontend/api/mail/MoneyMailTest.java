@@ -15,7 +15,9 @@ import grapevine.ordering.mail.MailSender;
 import grapevine.ordering.notifications.AfterReplicationPerformer;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.payments.CheckoutParameters;
+import grapevine.ordering.payments.InMemoryPaymentProvider;
 import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.payments.PaymentProvider;
 import grapevine.ordering.payments.Refund;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,6 +140,59 @@ class MoneyMailTest {
 
     assertThat(moneyOnLinkedPage())
         .contains("You will be refunded £8.50. The other £11.85 has not been refunded so far.");
+  }
+
+  @Test
+  void a_hold_keeps_its_amount_while_a_smaller_capture_waits() {
+    String id = payments.held(ann);
+    linkSecret = MailFixture.secretIn(mails.get(0), "order");
+    owner.work(id, "accept");
+    done(owner.post("/v1/orders/" + id + "/shorten", ONE_LESS));
+    owner.work(id, "prepare", "ready");
+
+    payments.provider().nextWrite(InMemoryPaymentProvider.Fault.ERROR_BEFORE);
+    payments.run();
+
+    assertThat(moneyOnLinkedPage())
+        .isEqualTo("£20.35 is held on your card. £11.85 is being charged to your card.");
+  }
+
+  @Test
+  void after_a_switch_to_the_door_a_partial_refund_does_not_read_as_final()
+      throws PaymentProvider.Failure {
+    String id = payments.waiting(ann);
+    done(ann.post("/v1/orders/" + id + "/pay-at-door", "{'method':'CASH'}"));
+    String checkoutId = payments.statement(id).checkoutId();
+    // Somebody captures the hold in Stripe's dashboard before Grapevine can release it.
+    payments.provider().pay(checkoutId);
+    payments.provider().take(payments.book(id).checkout(), payments.statement(id), 2035, "by hand");
+    payments.provider().refundAtProvider(checkoutId, 500);
+    payments.ask(id);
+    linkSecret = MailFixture.secretIn(mails.get(0), "order");
+    done(ann.post("/v1/orders/" + id + "/cancel", "{}"));
+
+    assertThat(moneyOnLinkedPage())
+        .contains("You will be refunded £5.00. The other £15.35 has not been refunded so far.");
+  }
+
+  @Test
+  void nobody_is_sent_for_cash_that_online_refunds_have_covered() {
+    String id = ready();
+    sent();
+    deliverForTip(id);
+    refund(id, 500);
+    String checkoutId = payments.statement(id).checkoutId();
+    String refundId = payments.book(id).refunds().get(0).id();
+    payments.provider().endRefund(checkoutId, refundId, Refund.State.FAILED);
+    payments.ask(id);
+    done(owner.post("/v1/orders/" + id + "/refunds/" + refundId + "/repaid", "{}"));
+    payments.provider().refundAtProvider(checkoutId, 2035);
+    payments.ask(id);
+
+    done(operator.post("/v1/orders/" + id + "/cancel", WRONG_HOUSE));
+
+    assertThat(moneyOnLinkedPage())
+        .endsWith("£2.00 in person. The refunds of your online payment cover that too.");
   }
 
   @Test

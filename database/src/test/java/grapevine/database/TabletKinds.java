@@ -20,6 +20,7 @@ import grapevine.ordering.tablets.PairTablet;
 import grapevine.ordering.tablets.RecordLogPosition;
 import grapevine.ordering.tablets.RemoveTablet;
 import grapevine.ordering.tablets.SetPin;
+import grapevine.ordering.takings.ListEarlySale;
 import grapevine.ordering.takings.RecordDiscrepancy;
 import grapevine.ordering.takings.RecordLateCash;
 import grapevine.ordering.takings.RecordLateSale;
@@ -112,6 +113,9 @@ final class TabletKinds {
         (some, call) ->
             new SettleDiscrepancy(
                 restaurant(some), null, null, some.pick(Universe.ACCOUNTS), some.millis()));
+    all.put(
+        ListEarlySale.class,
+        (some, call) -> new ListEarlySale(restaurant(some), some.order(), some.millis()));
     all.put(
         RecordLateSale.class,
         (some, call) -> new RecordLateSale(restaurant(some), some.order(), some.millis()));

@@ -26,6 +26,9 @@ public final class FeatureLevel {
   /** Staff may enter an order for a time slot that is full. */
   public static final int OVERBOOKING = 13;
 
+  /** An order that is handed over ahead of its day moves to that day's books without a majority. */
+  public static final int CAUSAL_EARLY_SALES = 13;
+
   /** An order for a later day takes its portions only when that day begins. */
   public static final int PROMISED_PORTIONS = 13;
 

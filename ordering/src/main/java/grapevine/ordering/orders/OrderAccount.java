@@ -345,6 +345,14 @@ public final class OrderAccount {
     return handedOverAtMillis;
   }
 
+  /** When the order was handed over ahead of its day; {@code Long.MAX_VALUE} if it was not. */
+  public long earlySaleMillis() {
+    return OrderEvent.ofType(OrderCommand.class, operations)
+        .filter(OrderCommand::handsOverEarly)
+        .mapToLong(OrderCommand::atMillis)
+        .reduce(journal.handedOverMillis(), Math::min);
+  }
+
   /** Whether a manager has corrected the payments since the hand-over. */
   public boolean isHandOverFinal() {
     return isHandOverFinal;

@@ -1,6 +1,7 @@
 package grapevine.ordering.orders;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import java.util.List;
 
@@ -44,10 +45,21 @@ public record OrderCommand(
    * @param payments what the customer has paid at an older hand-over; else null
    * @param handOver null for other commands, and for older hand-overs
    * @param voidTap null unless staff cancel a paid sale, and in older commands
+   * @param early true if the order is handed over ahead of its day; else null. An older early sale
+   *     is in the order's journal instead
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Closing(
-      List<String> amendments, List<PaymentPart> payments, HandOver handOver, VoidTap voidTap) {
+      List<String> amendments,
+      List<PaymentPart> payments,
+      HandOver handOver,
+      VoidTap voidTap,
+      Boolean early) {
+    public Closing(
+        List<String> amendments, List<PaymentPart> payments, HandOver handOver, VoidTap voidTap) {
+      this(amendments, payments, handOver, voidTap, null);
+    }
+
     public Closing(List<String> amendments, List<PaymentPart> payments, HandOver handOver) {
       this(amendments, payments, handOver, null);
     }
@@ -139,6 +151,24 @@ public record OrderCommand(
 
   /** Only for a command that has a hand-over. */
   public OrderCommand with(HandOver other) {
+    return with(new Closing(closing.amendments, null, other, null, closing.early));
+  }
+
+  /** Only for a command that has a hand-over. */
+  public OrderCommand asEarly() {
+    return with(new Closing(closing.amendments, null, closing.handOver, null, true));
+  }
+
+  public boolean handsOverEarly() {
+    return closing != null && closing.early != null;
+  }
+
+  @Override
+  public int level() {
+    return handsOverEarly() ? FeatureLevel.CAUSAL_EARLY_SALES : OrderEvent.super.level();
+  }
+
+  private OrderCommand with(Closing other) {
     return new OrderCommand(
         orderId,
         customerId,
@@ -151,7 +181,7 @@ public record OrderCommand(
         deliveredBy,
         paidOnline,
         collectedPence,
-        new Closing(closing.amendments, null, other));
+        other);
   }
 
   boolean knows(Amendment amendment) {

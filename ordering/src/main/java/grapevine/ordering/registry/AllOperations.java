@@ -48,6 +48,7 @@ import grapevine.ordering.tablets.RemoveTablet;
 import grapevine.ordering.tablets.SetPin;
 import grapevine.ordering.takings.CashUpDay;
 import grapevine.ordering.takings.HandInCash;
+import grapevine.ordering.takings.ListEarlySale;
 import grapevine.ordering.takings.MoveTillCash;
 import grapevine.ordering.takings.RecordDiscrepancy;
 import grapevine.ordering.takings.RecordLateCash;
@@ -94,6 +95,7 @@ public final class AllOperations implements OperationTypes.Provider {
                 RecordDiscrepancy.TYPE,
                 SettleDiscrepancy.TYPE,
                 RecordLateCash.TYPE,
+                ListEarlySale.TYPE,
                 RecordLateSale.TYPE),
             List.of(
                 PairTablet.TYPE,

@@ -27,9 +27,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Reads one business day of a restaurant from its rows: the day's orders, the other orders whose
- * journals grew on that day, the cash that was handed in or moved, and the discrepancies. It leaves
- * out test orders, so they are in no sum or report.
+ * Reads one business day of a restaurant from its rows: the day's orders, the other orders that
+ * were handed over early or whose journals grew on that day, the cash that was handed in or moved,
+ * and the discrepancies. It leaves out test orders, so they are in no sum or report.
  */
 record DayReader(
     CommittedState committed,
@@ -303,6 +303,11 @@ record DayReader(
       listInPieces(ReportProgress.Result.CHANGED_ORDERS, listings, DayReader::orderIdsIn)
           .forEach(ids::addAll);
     }
+    eachOfDay(
+        ListEarlySale.KIND,
+        ListEarlySale.class,
+        ListEarlySale::restaurantId,
+        (sale, callId) -> ids.add(sale.order()));
     return ids;
   }
 

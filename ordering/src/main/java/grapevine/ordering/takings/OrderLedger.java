@@ -85,7 +85,7 @@ public record OrderLedger(OrderAccount order, ZoneId zone) {
   }
 
   long soldAtMillis() {
-    return Math.min(filedMillis(), order.journal().handedOverMillis());
+    return Math.min(filedMillis(), order.earlySaleMillis());
   }
 
   /** Nothing is dated before its sale. */

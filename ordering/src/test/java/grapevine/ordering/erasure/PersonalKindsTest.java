@@ -66,6 +66,7 @@ class PersonalKindsTest {
       set-option-group switch-choice set-heading-rules
       set-stock set-stripe-account set-terms set-delivery-zones set-legal-texts set-vat set-offer
       pair-tablet remove-tablet record-log-position record-discrepancy settle-discrepancy record-late-cash
+      list-early-sale
       record-late-sale set-marketplace-terms keep-access record-old-operators log-out-everywhere
       answer-address-question
       set-unpaid-limits add-block lift-block set-second-factor-rule use-code count-wrong-code

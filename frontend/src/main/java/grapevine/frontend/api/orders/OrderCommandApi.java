@@ -2,6 +2,7 @@ package grapevine.frontend.api.orders;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ApiCallContext.QueryResult;
 import grapevine.frontend.api.ClusterEndpointWrapper;
@@ -37,6 +38,7 @@ import grapevine.ordering.orders.OrderTransition;
 import grapevine.ordering.orders.OrderTransition.Verdict;
 import grapevine.ordering.orders.PaymentPart;
 import grapevine.ordering.payments.RecordEarlySale;
+import grapevine.ordering.takings.ListEarlySale;
 import grapevine.protocol.FrontEndEffect.Acknowledged;
 import java.util.ArrayList;
 import java.util.List;
@@ -261,7 +263,22 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
     return discrepancies
         .recordIfMonthIsOver(soldAtMillis)
         .thenCompose(done -> discrepancies.recordIfCashedUp(soldAtMillis, atCounter))
-        .thenCompose(isRecorded -> write(call, command, found, facts));
+        .thenCompose(isRecorded -> listIfEarly(call, order, facts))
+        .thenCompose(dated -> write(call, command, found, dated));
+  }
+
+  /**
+   * Returns the hand-over to write. If it is early, the books of its day can now find the order.
+   */
+  private static CompletableFuture<OrderCommand> listIfEarly(
+      ApiCallContext call, Order order, OrderCommand handOver) {
+    BusinessDay day = BusinessDay.at(handOver.atMillis(), call.zone());
+    if (order.dueAtMillis() < day.endMillis() || call.level() < FeatureLevel.CAUSAL_EARLY_SALES) {
+      return CompletableFuture.completedFuture(handOver);
+    }
+    ListEarlySale sale = new ListEarlySale(order.restaurantId(), order.id(), handOver.atMillis());
+    Hash128 hash = Hash128.of("grapevine/list-early-sale/1", Json.bytes(sale));
+    return call.update(hash, hash, sale).thenApply(listed -> handOver.asEarly());
   }
 
   private static OrderCommand facts(
@@ -298,7 +315,7 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
 
   /** What has to follow the end of an order. */
   private static CompletableFuture<?> follow(ApiCallContext call, Order order, OrderCommand facts) {
-    if (facts.target() == OrderStatus.COMPLETED) {
+    if (facts.target() == OrderStatus.COMPLETED && !facts.handsOverEarly()) {
       return recordIfEarly(call, order, facts.atMillis());
     }
     return facts.target().isLost()
@@ -341,7 +358,10 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
             : null);
   }
 
-  /** Never fails. Without a majority, the sale stays in the books of the day that it was for. */
+  /**
+   * Stands in for {@link #listIfEarly} until the upgrade is finished. It needs a majority, but
+   * never fails.
+   */
   private static CompletableFuture<?> recordIfEarly(
       ApiCallContext call, Order order, long handedOverMillis) {
     BusinessDay day = BusinessDay.at(handedOverMillis, call.zone());

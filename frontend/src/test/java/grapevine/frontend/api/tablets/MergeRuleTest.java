@@ -243,6 +243,20 @@ class MergeRuleTest {
   }
 
   @Test
+  void t8_an_early_hand_over_counts_on_its_own_day_without_a_majority() {
+    String order = readyForTomorrow();
+    assertThat(till("")).isZero();
+    frontEnd.cluster().loseMajority();
+
+    done(two.tap(two.counter, by("kim", 0), order + "/collect", IN_CASH));
+
+    assertThat(till("")).isEqualTo(600);
+    frontEnd.cluster().regainMajority();
+    goToNextDay();
+    assertThat(till("")).isZero();
+  }
+
+  @Test
   void t8_cash_for_yesterdays_order_that_arrives_after_the_cash_up_counts_in_todays_drawer() {
     String order = ready(two.shop.basket(two.pie));
     cashUp();

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
@@ -45,6 +46,7 @@ import grapevine.protocol.Update;
 import grapevine.protocol.VectorTimestamp;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +69,19 @@ class ReservationTest {
     force(new SetStock("r", "pie", 2));
     force(new IssueVoucher("LUCKY", 100, 1));
     force(new SetSlotCapacity("r", 1));
+  }
+
+  @Test
+  void a_voucher_that_a_refund_has_returned_is_taken_again_with_the_sale() throws Exception {
+    force(new RaiseFeatureLevel(FeatureLevel.KNOWN));
+    String order = first();
+
+    checkVoucher(order, 1, false);
+    checkVoucher(order, 2, false);
+    assertThat(counts()).isEqualTo("0 pies left, 0 uses, 1 places");
+
+    checkVoucher(order, 3, true);
+    assertThat(counts()).isEqualTo(ALL_TAKEN);
   }
 
   @ParameterizedTest
@@ -326,6 +341,22 @@ class ReservationTest {
         null,
         null,
         null);
+  }
+
+  private void checkVoucher(String order, int turn, boolean isUsed) {
+    VoucherCheck check = new VoucherCheck(turn, isUsed);
+    force(
+        new AdjustReservation(
+            order,
+            turn,
+            ReservedResources.ALL,
+            new TreeMap<>(),
+            false,
+            1,
+            null,
+            null,
+            null,
+            check));
   }
 
   private void reservePlace(String order) {

@@ -3979,8 +3979,8 @@ paths:
       x-recent-password: false
       x-audit: false
       description: >-
-        Repeating the command returns 200 and changes nothing. If it names other payments, the takings list it as a `SECOND_HAND_OVER`. The body is
-        optional.
+        Repeating the command returns 200 and changes nothing. If it takes money under another idempotency key, the takings list it as a
+        `SECOND_HAND_OVER`. The body is optional.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Tap'}]
       requestBody:
         content: {application/json: {schema: {$ref: '#/components/schemas/HandOverPayments'}}}

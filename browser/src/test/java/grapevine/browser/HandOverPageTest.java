@@ -119,6 +119,7 @@ class HandOverPageTest {
     browser.click(Workers.press(sale, "open"), Workers.pressOpened(sale, "tip"));
     browser.type("#card-taken", "5", Keys.ENTER);
     browser.awaitGone(Workers.card(sale));
+    browser.click(Workers.pressOpened(sale, "close"));
     Workers.open(browser, "Orders", "History");
 
     browser.click(Workers.press(sale, "open"), Workers.pressOpened(sale, "correct-payment"));

@@ -62,8 +62,9 @@ const settled = text => h('p', {}, h('span', {class: 'tag good'}, text));
 /** @type {(item: Item, discrepancy: Discrepancy, days: Api<'LedgerReport'>['days']) => Question} */
 function questionOf({kind, at}, {first, second, happened, decision}, days) {
   if (first && second) {
+    const differs = paymentsText(first) !== paymentsText(second) || happened === 'SECOND';
     return {field: 'happened', given: happened, text: t('{{payments}} counts until you say what happened. Your answer is final.', {payments: paymentsText(first)}),
-      answers: {FIRST: t('Only {{payments}} was paid', {payments: paymentsText(first)}), SECOND: t('Only {{payments}} was paid', {payments: paymentsText(second)}),
+      answers: {FIRST: t('Only {{payments}} was paid', {payments: paymentsText(first)}), ...differs && {SECOND: t('Only {{payments}} was paid', {payments: paymentsText(second)})},
         BOTH: t('The customer paid twice')}};
   }
   if (kind === 'REMOVAL_FROM_OTHERS_SALE') {

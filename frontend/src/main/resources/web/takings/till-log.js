@@ -24,7 +24,7 @@ const OF_ORDER = {
   MISSING_SALES: values => t('{{count}} sales that the same device made just before order {{number}} have not arrived', values),
   PAYMENT_REPLACED: values =>
     t(
-      'Order {{number}} was handed over twice at the same moment, and a payment of {{amount}} is not counted. Correct its payment if that is wrong',
+      'Order {{number}} was handed over twice at the same moment, and a payment of {{amount}} is not counted. Open it, and say under “Correct the payment” what was paid',
       values,
     ),
   OTHER_TAX: values => t('Order {{number}}: a device’s tax differs from your rates by {{amount}}', values),
@@ -37,7 +37,7 @@ const OF_ORDER = {
       'Sale {{number}} of {{amount}} was voided offline, but it had changed, so it still counts. Void or refund it if the money was given back',
       values,
     ),
-  SECOND_HAND_OVER: values => t('Order {{number}} was handed over twice, with different payments', values),
+  SECOND_HAND_OVER: values => t('Order {{number}} was handed over twice, and a payment was recorded each time', values),
   VOID_OF_OTHERS_SALE: values => t('Sale {{number}} of {{amount}}: a void was left to a manager', values),
   VOID_OF_CLOSED_DAY: values => t('Sale {{number}} of {{amount}}: somebody asks to void it, but its day was cashed up', values),
   REMOVAL_FROM_OTHERS_SALE: values => t('Sale {{number}}: the removal of dishes for {{amount}} was left to a manager', values),

@@ -56,6 +56,9 @@ public final class FeatureLevel {
   /** A correction of the payments can change the tip. */
   public static final int CORRECTED_TIPS = 13;
 
+  /** A hand-over names its tap, so that a second one for the same amount is noticed. */
+  public static final int HAND_OVER_TAPS = 13;
+
   /** The question about an account's email address stays open, and stops its reset links. */
   public static final int ADDRESS_QUESTIONS = 13;
 

@@ -25,9 +25,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides refunds, voids and corrections of payments. The decision is a pure function of the order
  * and the command. A replica manager makes it, and adds the postings.
+ *
+ * @param overruledPence as in {@link OrderAccount#overruledPence}. A correction says whether that
+ *     was paid too, so it is recorded even if it changes nothing
  */
 @NullMarked
-public record CorrectionRules(Order order, OrderQuery.PrepareCorrection command, ZoneId zone) {
+public record CorrectionRules(
+    Order order, long overruledPence, OrderQuery.PrepareCorrection command, ZoneId zone) {
   private static final int CORRECTIONS_MAX = 20;
 
   /** Each try fails only because another update of the same account has succeeded. */
@@ -50,7 +54,7 @@ public record CorrectionRules(Order order, OrderQuery.PrepareCorrection command,
       OrderReader.Found found, OrderQuery.PrepareCorrection command, ZoneId zone) {
     OrderAccount account = found.account();
     PreparedCorrection decided =
-        new CorrectionRules(found.order(), command, zone)
+        new CorrectionRules(found.order(), account.overruledPence(), command, zone)
             .decide(account.refundable(), account.account().roundingPence());
     Operation update = decided.update();
     if (update instanceof CorrectPayments correction) {
@@ -112,6 +116,7 @@ public record CorrectionRules(Order order, OrderQuery.PrepareCorrection command,
         request instanceof Correction.OfPayments right
             ? sorted(order.paidAtDoor()).equals(sorted(right.payments()))
                 && tipOf(right) == order.tipInPersonPence()
+                && overruledPence == 0
             : order.wasPaidAtOnce() && !order.isSold() && order.balance().collectedPence() == 0;
     return isDone ? Optional.of(new PreparedCorrection(null, List.of(), null)) : Optional.empty();
   }
@@ -238,7 +243,7 @@ public record CorrectionRules(Order order, OrderQuery.PrepareCorrection command,
         Math.max(balance.payablePence(), balance.collectedPence() + balance.duePence())
             + moreTipPence;
     // A tip that was really charged too high is corrected without its payment, and then refunded.
-    long mostPence = Math.max(pricePence, balance.collectedPence());
+    long mostPence = Math.max(pricePence, balance.collectedPence() + overruledPence);
     if (!order.isSold()) {
       return refused(
           CommandRefusal.illegal("Payments can be corrected only for a sale that stands."));

@@ -6,6 +6,7 @@ import grapevine.ordering.books.CashRounding;
 import grapevine.ordering.payments.PaymentMethod;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param by which of the staff has recorded it; else null. Older hand-overs can lack it
  * @param ruling null unless a manager has said that this second hand-over counts (T6)
  * @param tablet the name of the tablet on which it was recorded; else null
+ * @param tapId the same for every retry of one tap; null in older hand-overs
  */
 @NullMarked
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -28,7 +30,8 @@ public record HandOver(
     long roundingPence,
     @Nullable String by,
     @Nullable Ruling ruling,
-    @Nullable String tablet) {
+    @Nullable String tablet,
+    @Nullable Long tapId) {
   /** Which of two hand-overs has happened. */
   public enum Ruling {
     FIRST,
@@ -47,7 +50,7 @@ public record HandOver(
   }
 
   public HandOver(List<PaymentPart> payments, boolean stated, long tipPence, long roundingPence) {
-    this(payments, stated, tipPence, roundingPence, null, null, null);
+    this(payments, stated, tipPence, roundingPence, null, null, null, null);
   }
 
   /**
@@ -70,19 +73,24 @@ public record HandOver(
   }
 
   public HandOver madeBy(String author, @Nullable String onTablet) {
-    return new HandOver(payments, stated, tipPence, roundingPence, author, ruling, onTablet);
+    return new HandOver(payments, stated, tipPence, roundingPence, author, ruling, onTablet, tapId);
+  }
+
+  public HandOver withTapId(long id) {
+    return new HandOver(payments, stated, tipPence, roundingPence, by, ruling, tablet, id);
   }
 
   public HandOver ruled(Ruling happened) {
-    return new HandOver(payments, stated, tipPence, roundingPence, by, happened, tablet);
+    return new HandOver(payments, stated, tipPence, roundingPence, by, happened, tablet, tapId);
   }
 
-  /** Equal for two tablets that have recorded the same money. */
+  /** Equal for two tablets that have recorded the same money, until a manager lets one count. */
   String fingerprint() {
     long hash = tipPence;
     for (PaymentPart part : payments) {
       hash = (31 * hash + part.pence()) * 31 + part.way().name().hashCode();
     }
-    return Long.toHexString(ruling == null ? hash : 31 * hash + ruling.name().hashCode());
+    long tap = Objects.requireNonNullElse(tapId, 0L);
+    return Long.toHexString(ruling == null ? hash : 31 * hash + ruling.name().hashCode() + tap);
   }
 }

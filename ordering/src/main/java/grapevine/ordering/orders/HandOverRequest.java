@@ -1,6 +1,8 @@
 package grapevine.ordering.orders;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.Hash128;
+import grapevine.common.Json;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.payments.PaymentMethod;
 import java.util.List;
@@ -49,6 +51,33 @@ public record HandOverRequest(
     }
     return tipPence != null
         || (shown != null && Objects.requireNonNullElse(shown.toCollectPence(), 0L) > 0);
+  }
+
+  /**
+   * The same for a retry, also if a manager sends it for a removed tablet. Other money under the
+   * same key is another tap.
+   */
+  public long tapId(String orderId, String idempotencyKey) {
+    String money = Json.text(new HandOverRequest(payments, tipPence, null));
+    return Hash128.ofText("grapevine/hand-over/1", orderId, idempotencyKey, money).high();
+  }
+
+  /**
+   * Whether it takes money for an order that another tap has handed over, although the order has
+   * such payments already. The customer may have paid twice (T6).
+   *
+   * @param tapIds the taps of the order's hand-overs; empty if they are not known
+   */
+  public boolean repeatsPayment(Order order, List<Long> tapIds, long tapId) {
+    boolean takesWhatWasShown =
+        payments == null
+            && shown != null
+            && Objects.requireNonNullElse(shown.toCollectPence(), 0L) > 0;
+    return !tapIds.isEmpty()
+        && !tapIds.contains(tapId)
+        && (shown != null || order.isCompleted())
+        && (statesMoney() || takesWhatWasShown)
+        && !bringsMoneyTo(order);
   }
 
   /** Whether staff say that they have taken a payment or a tip. */

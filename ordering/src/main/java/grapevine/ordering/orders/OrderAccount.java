@@ -22,10 +22,8 @@ import grapevine.ordering.payments.RefundedLine;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -57,7 +55,9 @@ public final class OrderAccount {
   private OrderStatus reached;
   private Cause cancellation = Cause.undated(EntryIds.EXPIRY);
 
-  private final Set<String> handOvers = new HashSet<>();
+  /** The first hand-over with each fingerprint. */
+  private final Map<String, HandOver> handOvers = new HashMap<>();
+
   private @Nullable HandOver handOver;
   private long handedOverAtMillis;
   private @Nullable HandOver overruled;
@@ -341,6 +341,21 @@ public final class OrderAccount {
     return handOver;
   }
 
+  /** The taps of all hand-overs. Empty if there is none, or if an older one names no tap. */
+  List<Long> handOverTapIds() {
+    List<Long> ids = new ArrayList<>();
+    for (OrderEvent event : operations) {
+      if (event instanceof OrderCommand command && command.target() == OrderStatus.COMPLETED) {
+        Long id = command.handOver() == null ? null : command.handOver().tapId();
+        if (id == null) {
+          return List.of();
+        }
+        ids.add(id);
+      }
+    }
+    return ids;
+  }
+
   public long handedOverAtMillis() {
     return handedOverAtMillis;
   }
@@ -550,7 +565,15 @@ public final class OrderAccount {
         command.handOver() != null
             ? command.handOver()
             : released.handOver(command, method(), rules.openPence());
-    if (next == null || !handOvers.add(next.fingerprint())) {
+    if (next == null) {
+      return;
+    }
+    HandOver same = handOvers.putIfAbsent(next.fingerprint(), next);
+    if (same != null) {
+      // The same money counts once, but the owner has to hear if another tap has recorded it.
+      boolean isOtherTap =
+          same.tapId() != null && next.tapId() != null && !same.tapId().equals(next.tapId());
+      overruled = overruled == null && isOtherTap ? next : overruled;
       return;
     }
     Cause cause =

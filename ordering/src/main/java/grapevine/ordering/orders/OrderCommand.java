@@ -165,6 +165,9 @@ public record OrderCommand(
 
   @Override
   public int level() {
+    if (handOver() != null && handOver().tapId() != null) {
+      return FeatureLevel.HAND_OVER_TAPS;
+    }
     return handsOverEarly() ? FeatureLevel.CAUSAL_EARLY_SALES : OrderEvent.super.level();
   }
 

@@ -303,11 +303,28 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
    * @param customerId the customer who placed the order
    * @param actors the roles in which the viewer may act on the order, sorted; empty for an operator
    *     who may only read it
+   * @param handOverTapIds as in {@link OrderAccount#handOverTapIds}; not written if it is empty
    */
-  record FoundOrder(Order order, OrderStatus exactStatus, String customerId, List<ActorRole> actors)
+  record FoundOrder(
+      Order order,
+      OrderStatus exactStatus,
+      String customerId,
+      List<ActorRole> actors,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonView(FeatureLevel.Level13.class)
+          List<Long> handOverTapIds)
       implements Answer {
     public FoundOrder {
       actors = List.copyOf(actors);
+      handOverTapIds = handOverTapIds == null ? List.of() : List.copyOf(handOverTapIds);
+    }
+
+    public FoundOrder(
+        Order order, OrderStatus exactStatus, String customerId, List<ActorRole> actors) {
+      this(order, exactStatus, customerId, actors, List.of());
+    }
+
+    FoundOrder withHandOverTapIds(List<Long> ids) {
+      return new FoundOrder(order, exactStatus, customerId, actors, ids);
     }
   }
 

@@ -89,7 +89,7 @@ public record OrderQueryHandler(CommittedState committed, OrderReader orders, Fa
     }
     return rights(found, get.viewer())
         .found(get.viewer(), found.order(), found.exactStatus())
-        .map(Answer.class::cast)
+        .<Answer>map(it -> it.withHandOverTapIds(found.account().handOverTapIds()))
         .orElseGet(OrderQueryHandler::unknown);
   }
 

@@ -73,6 +73,9 @@ public record RecordDiscrepancy(
 
   @Override
   public int level() {
+    if (second != null) {
+      return Math.max(Operation.super.level(), second.command.level());
+    }
     return kind == TillLog.Kind.REMOVAL_FROM_OTHERS_SALE
         ? FeatureLevel.WAITING_REMOVALS
         : Operation.super.level();

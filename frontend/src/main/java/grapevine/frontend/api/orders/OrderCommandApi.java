@@ -24,6 +24,7 @@ import grapevine.ordering.accounts.Role;
 import grapevine.ordering.orders.ActorRole;
 import grapevine.ordering.orders.CommandAuthorization;
 import grapevine.ordering.orders.CorrectSale;
+import grapevine.ordering.orders.HandOver;
 import grapevine.ordering.orders.HandOverRequest;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
@@ -119,7 +120,7 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
     }
     boolean isLate =
         ruling.verdict() == Verdict.ALREADY_DONE || ruling.verdict() == Verdict.ILLEGAL_MOVE;
-    if (isLate && command.body.handOver() != null && command.body.handOver().bringsMoneyTo(order)) {
+    if (isLate && hasNewMoney(call, command.body.handOver(), found)) {
       // It was legal on its screen, so it counts like a concurrent command.
       return make(call, command, found, ruling.by());
     }
@@ -134,6 +135,25 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
       case TOO_LATE_TO_CANCEL -> throw refusal(ProblemCode.TOO_LATE_TO_CANCEL, order);
       case NOT_ALLOWED -> throw refusal(ProblemCode.NOT_ALLOWED, order);
     };
+  }
+
+  /** Whether the request hands the order over for money that no earlier try has recorded. */
+  private static boolean hasNewMoney(
+      ApiCallContext call, HandOverRequest request, OrderQuery.FoundOrder found) {
+    return request != null
+        && !found.handOverTapIds().contains(tapId(call, request, found))
+        && (request.bringsMoneyTo(found.order()) || repeatsPayment(call, request, found));
+  }
+
+  private static boolean repeatsPayment(
+      ApiCallContext call, HandOverRequest request, OrderQuery.FoundOrder found) {
+    return request.repeatsPayment(
+        found.order(), found.handOverTapIds(), tapId(call, request, found));
+  }
+
+  private static long tapId(
+      ApiCallContext call, HandOverRequest request, OrderQuery.FoundOrder found) {
+    return request.tapId(found.order().id(), call.idempotencyKey());
   }
 
   /**
@@ -246,12 +266,17 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
       TestOrderRefusal.requireReal(order);
     }
     boolean namesStaff = found.actors().contains(ActorRole.RESTAURANT);
-    OrderCommand facts =
+    HandOver taken =
         namesStaff || tap.isFromLog()
-            ? plain.with(plain.handOver().madeBy(tap.author(), namesStaff ? tap.tablet() : null))
-            : plain;
+            ? plain.handOver().madeBy(tap.author(), namesStaff ? tap.tablet() : null)
+            : plain.handOver();
+    OrderCommand facts =
+        plain.with(
+            call.level() < FeatureLevel.HAND_OVER_TAPS
+                ? taken
+                : taken.withTapId(tapId(call, request, found)));
     Discrepancies discrepancies = new Discrepancies(call, tap, order.restaurantId(), order.id());
-    if (request.contradicts(order)) {
+    if (request.contradicts(order) || repeatsPayment(call, request, found)) {
       return discrepancies
           .recordSecondHandOver(order, facts)
           .thenCompose(recorded -> OrderApi.changed(call));

@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.orders.QuarterHour;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,6 +55,56 @@ class MergeRuleTest {
   }
 
   @Test
+  void t6_each_further_payment_of_the_same_amount_is_listed_and_can_count() {
+    String order = collectedInCash();
+
+    done(two.tap(two.kitchen, by("lee", 3), order + "/collect", IN_CASH));
+    done(two.tap(two.kitchen, by("lee", 2), order + "/collect", IN_CASH));
+
+    assertThat(till("")).isEqualTo(600);
+    assertThat(two.listed())
+        .containsExactly("SECOND_HAND_OVER 600 lee", "SECOND_HAND_OVER 600 lee");
+    for (JsonNode item : two.shop.get("/takings").at("/ledger/till/items")) {
+      String id = item.at("/discrepancy/id").asText();
+      done(
+          two.person("mia")
+              .put(two.at + "/discrepancies/" + id + "/settlement", "{'happened':'BOTH'}"));
+    }
+    assertThat(till("")).isEqualTo(1800);
+  }
+
+  @Test
+  void t6_a_retry_is_not_listed_even_if_a_manager_sends_it_after_a_correction() {
+    String order = ready(two.shop.basket(two.pie));
+    String body = IN_CASH.replace('\'', '"');
+    String key = UUID.randomUUID().toString();
+    String tablet = TwoTablets.bearer(two.counter);
+    done(frontEnd.post(order + "/collect", body, "Authorization", tablet, "Idempotency-Key", key));
+
+    done(frontEnd.post(order + "/collect", body, "Authorization", tablet, "Idempotency-Key", key));
+    done(
+        two.person("mia")
+            .post(order + "/payments", "{'payments':[{'method':'CARD_AT_DOOR','pence':600}]}"));
+    done(
+        frontEnd.post(
+            order + "/collect", body, "Authorization", two.shop.owner(), "Idempotency-Key", key));
+
+    assertThat(two.listed()).isEmpty();
+    assertThat(till("")).isZero();
+  }
+
+  @Test
+  void t6_a_hand_over_of_the_waiting_day_names_no_tap_so_the_same_payment_is_taken_for_a_retry() {
+    frontEnd.cluster().hasLevel(FeatureLevel.FLOOR);
+    String order = collectedInCash();
+
+    done(two.tap(two.kitchen, by("lee", 3), order + "/collect", IN_CASH));
+
+    assertThat(two.listed()).isEmpty();
+    assertThat(till("")).isEqualTo(600);
+  }
+
+  @Test
   void t6_both_hand_overs_are_named_with_person_tablet_and_time_and_the_earlier_comes_first() {
     String order = collectedInCash();
 
@@ -85,10 +137,11 @@ class MergeRuleTest {
         "{'payments':[{'method':'CARD_AT_DOOR','pence':680}],'tipPence':80} | SECOND_HAND_OVER 680 lee",
         "{'tipPence':80} | SECOND_HAND_OVER 680 lee",
         "{'tipPence':80,'shown':{'toCollectPence':600}} | SECOND_HAND_OVER 680 lee",
-        "{'payments':[{'method':'CASH','pence':600}]} | \"\"",
+        "{'payments':[{'method':'CASH','pence':600}]} | SECOND_HAND_OVER 600 lee",
+        "{'shown':{'toCollectPence':600}} | SECOND_HAND_OVER 600 lee",
         "{} | \"\""
       })
-  void t6_a_second_hand_over_is_listed_if_it_names_other_money_whatever_else_it_leaves_out(
+  void t6_a_second_hand_over_is_listed_if_it_takes_money_whatever_else_it_leaves_out(
       String body, String listed) {
     String order = collectedInCash();
 

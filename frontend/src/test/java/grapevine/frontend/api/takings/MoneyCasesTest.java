@@ -14,7 +14,12 @@ import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Shop;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.orders.ActorRole;
 import grapevine.ordering.orders.Correction;
+import grapevine.ordering.orders.HandOverRequest;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.Refund;
@@ -23,6 +28,8 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Sequences of corrections that once left the books wrong. */
 @NullMarked
@@ -171,6 +178,31 @@ class MoneyCasesTest {
         .isEqualTo("409 REFUND_TOO_LARGE");
 
     assertThat(oak.ways()).isEqualTo("CASH 800");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"700, ''", "1400, OVERPAID 700"})
+  void concurrent_hand_overs_for_the_same_amount_are_listed_until_a_manager_says_what_was_paid(
+      int paidPence, String left) {
+    String id = oak.order("COLLECTION", oak.burger);
+    cook(id);
+    OrderQuery.GetOrder read =
+        new OrderQuery.GetOrder(id, new Viewer("boss", "boss", Role.OPERATOR));
+    Order ready = ((OrderQuery.FoundOrder) frontEnd.cluster().answer(read)).order();
+    OrderCommand collect =
+        new HandOverRequest(null, null, null)
+            .command(ready, OrderCommandKind.COLLECT, ActorRole.RESTAURANT, frontEnd.nowMillis());
+    frontEnd.cluster().make(collect.with(collect.handOver().withTapId(1)));
+    frontEnd.cluster().make(collect.with(collect.handOver().withTapId(1)));
+    assertThat(oak.warnings(id)).as("the same tap").isEmpty();
+
+    frontEnd.cluster().make(collect.with(collect.handOver().withTapId(2)));
+
+    assertThat(oak.warnings(id)).containsExactly("PAYMENT_REPLACED 700");
+    assertThat(oak.ways()).isEqualTo("CASH 700");
+    oak.send(id, "payments", paid("CASH", paidPence));
+    assertThat(String.join(", ", oak.warnings(id))).isEqualTo(left);
+    assertThat(oak.ways()).isEqualTo("CASH " + paidPence);
   }
 
   @Test

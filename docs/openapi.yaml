@@ -741,9 +741,10 @@ paths:
       summary: Export gross, net and VAT by day and rate for up to 366 days (owner, managers, operators)
       description: >-
         The columns are `Day`, `Currency`, `Part`, `VAT rate` (in percent), `Gross`, `Net`, `VAT`, `Payment method`, `Paid`,
-        `Added tax name`, `Added tax rate`, `Taxable` and `Added tax`. `Part` is RATED for
+        `Added tax name`, `Added tax rate`, `Taxable`, `Added tax`, `Expected in till`, `Counted in till` and `Till difference`. `Part` is RATED for
         the sales at one rate, UNRATED for sales with no stated rate (their `Net` and `VAT` are empty), ROUNDING for cash, TIP, PAYMENT for the money that came in by
-        one method, ADDED_TAX for the part of `VAT` that one tax has added to prices (only such rows fill the last four columns),
+        one method, ADDED_TAX for the part of `VAT` that one tax has added to prices (only such rows fill its four columns),
+        CASH_UP for a till that was counted (only such rows fill the last three; a negative difference is a shortage),
         or NOTHING if all amounts are zero. Each amount is in one row, and is negative if it was taken back, so every column can be
         added up. The sum of `Gross` less the sum of `Paid` is outstanding. Later releases add columns only at the end.
       x-roles: [its-owner, its-manager, OPERATOR]
@@ -802,6 +803,7 @@ paths:
           description: 'A rate and its name in Xero. Required for each rate in the takings. In Britain, 20, 5 and 0 have Xero''s names by default'},
         {name: tipsTaxRate, in: query, schema: {type: string, maxLength: 400}, description: 'The name of the tax rate for tips. Required if there are tips, except in Britain, where the default is No VAT'},
         {name: unratedTaxRate, in: query, schema: {type: string, maxLength: 400}, description: 'The name of the tax rate for sales with no stated rate. Required if there are any', example: 'No VAT'},
+        {name: differencesAccount, in: query, schema: {type: string, maxLength: 400}, description: 'The account code for a till that was short or over. Without it, the file leaves that out', example: '860'},
         {name: contact, in: query, schema: {type: string, maxLength: 400, default: 'Daily takings'}, description: 'The customer of the invoices'},
         {$ref: '#/components/parameters/NumberPrefix'}]
       responses:
@@ -836,6 +838,7 @@ paths:
         {name: doorAccount, in: query, schema: {type: string, maxLength: 400}, description: 'Payments at the door with no stated method', example: 'Cash'},
         {name: onlineAccount, in: query, schema: {type: string, maxLength: 400}, description: 'Online payments', example: 'Stripe'},
         {name: outstandingAccount, in: query, schema: {type: string, maxLength: 400}, description: 'Money that is disputed, unpaid or owed to customers. Not accounts receivable', example: 'Suspense'},
+        {name: differencesAccount, in: query, schema: {type: string, maxLength: 400}, description: 'A till that was short or over. It is never required: without it, the file leaves that out', example: 'Cash over and short'},
         {$ref: '#/components/parameters/NumberPrefix'}]
       responses:
         '200': {$ref: '#/components/responses/CsvFile'}
@@ -8797,11 +8800,11 @@ components:
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [REFUND_TOO_LARGE, REFUND_CONFLICT, ORDER_CHANGED]}}}]}}}
     CashedUp:
-      description: The day is already cashed up, with a different count.
+      description: The day is already cashed up with a different count, or its till should no longer have `expectedCashPence`.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
-        {properties: {code: {enum: [ALREADY_CASHED_UP]}}}]}}}
+        {properties: {code: {enum: [ALREADY_CASHED_UP, TILL_CHANGED]}}}]}}}
     NoSuchRefund:
       description: There is no such order, or it has no such failed refund.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -11477,6 +11480,8 @@ components:
       properties:
         day: {type: string, format: date, description: Today or one of the 366 business days before it}
         countedCashPence: {type: [integer, 'null'], minimum: 0, maximum: 100000000000, description: 'The cash in the till, without the float'}
+        expectedCashPence: {type: [integer, 'null'],
+          description: 'The `ledger.cashInTillPence` that was shown. If that has changed, the day is not cashed up, and the answer is 409 `TILL_CHANGED`'}
     CreditNotes:
       type: object
       additionalProperties: false
@@ -13902,7 +13907,7 @@ components:
         LOGIN_REQUIRED, NOT_ALLOWED, NOT_FOUND, RESTAURANT_UNKNOWN, POSTCODE_UNKNOWN, ORDER_UNKNOWN, ITEM_UNKNOWN, DISCREPANCY_UNKNOWN,
         METHOD_NOT_ALLOWED, REQUEST_TIMEOUT, PRICE_CHANGED, TOO_LATE_TO_CANCEL, ILLEGAL_MOVE, NOT_COMPLETED, NAME_TAKEN, CLAIM_LOST,
         UNPAID_LIMIT, CUSTOMER_BLOCKED, BLOCKS_FULL,
-        PAYMENT_METHOD_REFUSED, REFUND_TOO_LARGE, REFUND_CONFLICT, ORDER_CHANGED, ALREADY_CASHED_UP, DAY_CLOSED, REFUND_UNKNOWN, SIGNATURE_INVALID, PHOTO_REFUSED, TOO_MANY_PHOTOS,
+        PAYMENT_METHOD_REFUSED, REFUND_TOO_LARGE, REFUND_CONFLICT, ORDER_CHANGED, ALREADY_CASHED_UP, TILL_CHANGED, DAY_CLOSED, REFUND_UNKNOWN, SIGNATURE_INVALID, PHOTO_REFUSED, TOO_MANY_PHOTOS,
         SOLD_OUT, QUARTER_FULL, VOUCHER_USED_UP, VOUCHER_TAKEN, VOUCHER_UNKNOWN, VOUCHERS_FULL, OFFER_UNKNOWN, OFFERS_FULL, REVIEW_UNKNOWN,
         OPTION_UNKNOWN, MENU_FULL, MENU_FILE_REFUSED, ADDRESSES_FULL, FAVOURITES_FULL, CURSOR_EXPIRED, BODY_TOO_LARGE, URI_TOO_LONG, UNSUPPORTED_MEDIA_TYPE, POSTCODE_INVALID, NAME_INVALID,
         EDIT_INVALID, NOT_ORDERABLE, IDEMPOTENCY_KEY_REUSED, TOO_MANY_REQUESTS, HTTPS_REQUIRED, HEADERS_TOO_LARGE, INTERNAL_ERROR, NO_REPLICA_AVAILABLE, OVERLOADED,

@@ -124,18 +124,18 @@ class HandOverPageTest {
 
     browser.click(Workers.press(sale, "open"), Workers.pressOpened(sale, "correct-payment"));
     browser.type("#right-tip", "2");
-    browser.awaitText("#paid-cash", "€9.00 in cash");
+    browser.awaitText("#paid-cash", "€9.50 in cash");
     look("correct-tip");
     browser.click("#paid-cash");
-    browser.awaitText("[data-opened]", "Paid €9.00, cash");
+    browser.awaitText("[data-opened]", "Paid €9.50, cash");
     assertThat(shop.seen(sale).path("tipPence").asLong()).isEqualTo(200);
 
     browser.click(Workers.pressOpened(sale, "correct-payment"), "#paid-other");
-    browser.type("#cash-taken", "7.50", Keys.ENTER);
+    browser.type("#cash-taken", "8", Keys.ENTER);
     browser.awaitText("#difference-tip", "The tip was €0.50");
     look("lower-tip");
     browser.click("#difference-tip");
-    browser.awaitText("[data-opened]", "Paid €7.50, cash");
+    browser.awaitText("[data-opened]", "Paid €8.00, cash");
     assertThat(shop.seen(sale).path("tipPence").asLong()).isEqualTo(50);
   }
 

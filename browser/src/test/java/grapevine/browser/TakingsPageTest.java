@@ -124,15 +124,16 @@ class TakingsPageTest {
     browser.click("#download-takings");
     browser.awaitTrue("saved.includes('VAT')");
     browser.click("[data-program=Xero] summary");
+    browser.type("[data-program=Xero] [data-account=differencesAccount]", "860");
     browser.type("[data-program=Xero] [data-account=tipsAccount]", "Tips & 820", Keys.ENTER);
-    browser.awaitTrue("saved.includes('Tips & 820')");
+    browser.awaitTrue("saved.includes('Tips & 820') && saved.includes('-0.50,,860')");
     browser.click("[data-program=QuickBooks] summary");
-    for (String account : List.of("sales", "vat", "tips", "cash")) {
+    for (String account : List.of("sales", "vat", "tips", "cash", "differences")) {
       browser.type(
           "[data-program=QuickBooks] [data-account=" + account + "Account]", "My " + account);
     }
     browser.press(Keys.ENTER);
-    browser.awaitTrue("saved.includes('My cash')");
+    browser.awaitTrue("saved.includes('My cash') && saved.includes('My differences')");
     Workers.look(browser, "a period");
   }
 

@@ -70,6 +70,19 @@ class TakingsPartsTest extends ClientTestBase {
   }
 
   @Test
+  void the_tills_differences_are_added_up_without_a_day_that_was_not_counted() {
+    show(
+        """
+        "ledger":{"totals":{},"days":[{"day":"2026-11-29","cashInTillPence":900,"cashedUpAt":"2026-11-29T23:00:00Z"},\
+        {"day":"2026-11-30","cashInTillPence":100,"cashedUpAt":"2026-11-30T23:00:00Z","countedCashPence":120},\
+        {"day":"2026-12-01","cashInTillPence":2000,"cashedUpAt":"2026-12-01T23:00:00Z","countedCashPence":1950}]},""");
+
+    assertThat(client.out)
+        .contains("2026-11-29 is cashed up. The till was not counted.")
+        .containsPattern("Till differences in all +-\u00a30.30");
+  }
+
+  @Test
   void a_service_fee_of_nothing_has_no_line() {
     show(EMPTY_LEDGER + "\"serviceFeePence\":0,");
     assertThat(client.out).contains("Dishes").doesNotContainIgnoringCase("service fees");

@@ -114,6 +114,9 @@ function handInControls(driver, index, {path, day, isCashedUp, changed}) {
   return [driver.handedIn.map(recorded), said, driver.atMostPence > 0 && form];
 }
 
+/** What a day's till was over; negative if it was short, and 0 if it was not counted. */
+export const overPenceOf = ({cashInTillPence, countedCashPence = cashInTillPence}) => countedCashPence - cashInTillPence;
+
 const differenceText = pence => pence === 0 ? t('The till is correct.')
   : pence < 0 ? t('The till is {{amount}} short.', {amount: money(-pence)}) : t('The till is {{amount}} over.', {amount: money(pence)});
 
@@ -133,6 +136,7 @@ export function cashUpPanel({ledger, open, money: received}, day) {
     h('h2', {id: 'cash-up-title', tabindex: -1}, t('Cash up'), ' ', cashedUpAt && h('span', {class: 'tag good'}, t('Done {{time}}', {time: when(cashedUpAt)}))),
     h('table', {}, h('tbody', {}, tableRow(t('Expected in the till'), [expectedPence]), isCounted && tableRow(t('Counted'), [countedCashPence]))),
     isCounted && h('p', {class: `difference ${countedCashPence === expectedPence ? 'good' : 'bad'}`}, differenceText(countedCashPence - expectedPence)),
+    cashedUpAt && !isCounted && h('p', {}, t('The till was not counted.')),
     cashedUpAt ? h('p', {class: 'hint'}, t('The totals of this day are final. Later changes count as adjustments on the next open day.'))
       : cashUpForm(expectedPence, day),
     (open > 0 || received.overpaidPence > 0) && h('p', {class: 'hint', id: 'paid-ahead'},
@@ -147,20 +151,43 @@ function cashUpForm(expectedPence, {path, day, read, changed}) {
   const difference = h('p', {class: 'difference', role: 'status'});
   const differs = pence => penceOf(counted) === null ? '' : differenceText(penceOf(counted) - pence);
   counted.input.addEventListener('input', () => (difference.textContent = differs(expectedPence)));
-  const save = async (body, key) => {
-    // The view can be hours old, and a cash-up cannot be undone.
-    const {takings, entries} = await read();
+  const ask = async (takings, entries, hasChanged) => {
     const owedPence = owedByDrivers(driversOf(takings, entries));
     const {warnings, heard} = await tabletsForCashUp(path, day);
-    const question = [t('The till should have {{amount}}.', {amount: money(takings.ledger.cashInTillPence)}), differs(takings.ledger.cashInTillPence) || t('You have not entered a count.'),
+    const question = [hasChanged && t('Cash was recorded meanwhile, so check your count.'),
+      t('The till should have {{amount}}.', {amount: money(takings.ledger.cashInTillPence)}), differs(takings.ledger.cashInTillPence) || t('You have not entered a count.'),
       await unsentWarning(), ...warnings, ...heard, noMethodHint(takings.ledger), ...(takings.ledger.till?.items ?? []).filter(isAmiss).map(item => `${what(item)}.`),
       owedPence > 0 && t('Drivers still owe {{amount}}.', {amount: money(owedPence)}), takings.open > 0 && t('{{count}} orders are still open.', {count: takings.open}),
       t('Cashing up makes the totals of this day final, and cannot be undone. Later changes count on the next open day.')].filter(Boolean).join(' ');
-    if (await confirmed(t('Cash up {{day}}?', {day: shortDay(day)}), question, t('Cash up'), t('Not yet'), {noFirst: true})) {
-      await post(`${path}/cash-ups`, body, {key});
-      await changed('cash-up-title');
+    return confirmed(t('Cash up {{day}}?', {day: shortDay(day)}), question, t('Cash up'), t('Not yet'), {noFirst: true});
+  };
+  const showEarlier = async (earlier, body) => {
+    await changed('cash-up-title');
+    if (earlier.countedCashPence !== body.countedCashPence) {
+      document.getElementById('cash-up-title')?.after(notice('warn', h('p', {id: 'cashed-up-before'}, t('This day was already cashed up, so your count was not recorded. This is the result that stands.'))));
     }
   };
+  const cashUp = async (body, shownPence) => {
+    // The view can be hours old, and a cash-up cannot be undone.
+    const {takings, entries} = await read();
+    const {cashInTillPence, days: [earlier]} = takings.ledger;
+    if (earlier?.cashedUpAt) {
+      return showEarlier(earlier, body);
+    }
+    if (!await ask(takings, entries, cashInTillPence !== shownPence)) {
+      return cashInTillPence === expectedPence ? undefined : changed('counted');
+    }
+    try {
+      await post(`${path}/cash-ups`, {...body, expectedCashPence: cashInTillPence}, {key: newKey()});
+    } catch (problem) {
+      if (['TILL_CHANGED', 'ALREADY_CASHED_UP'].includes(problem.code)) {
+        return cashUp(body, cashInTillPence);
+      }
+      throw problem;
+    }
+    return changed('cash-up-title');
+  };
+  const save = body => cashUp(body, expectedPence);
   const form = saving({id: 'cash-up', label: t('Cash up'), read: () => ({day, countedCashPence: penceOf(counted) ?? undefined}), save}, counted, difference);
   form.className = 'one-field';
   return form;

@@ -8,6 +8,7 @@ import {capital} from '../shared/format.js';
 import {region, t} from '../shared/i18n.js';
 import {read, write} from '../shared/store.js';
 import {tax, TAX_TITLE} from '../shared/tax-name.js';
+import {overPenceOf} from './cash.js';
 import {dayCount} from './periods.js';
 
 const ORDER_DAYS_MAX = 31;
@@ -24,13 +25,14 @@ export function downloadsPanel(path, period, ledger, signal) {
   const said = h('div');
   const file = (label, route, name, disabled) => button(label, () => download(route, name, said, hasDecimalComma ? {decimalComma: true} : {}),
     {class: 'quiet', id: `download-${name}`, disabled});
+  const days = ledger.days.map(day => ({...day.totals, overPence: overPenceOf(day)}));
   const isLong = dayCount(period) > ORDER_DAYS_MAX;
   const program = (title, name, wanted) => accountsForm(title, `${name}.${path}`, wanted, (parameters, where) => download(`takings/${name}`, name, where, parameters));
   return foldedCard(t('For your accountant'), {id: 'downloads'},
     h('p', {class: 'actions'}, file(capital(t('{{tax}} summary (CSV)', {tax})), 'takings/export', 'takings'), file(t('Ledger entries (CSV)'), 'ledger/export', 'ledger'),
       file(t('Orders (CSV)'), 'orders/export', 'orders', isLong)),
     isLong && h('p', {class: 'hint'}, t('To download orders, choose at most {{number}} days.', {number: ORDER_DAYS_MAX})), said,
-    program('Xero', 'xero', xeroFields(ledger.days.map(day => day.totals))), program('QuickBooks', 'quickbooks', quickBooksFields(ledger.days.map(day => day.totals))),
+    program('Xero', 'xero', xeroFields(days)), program('QuickBooks', 'quickbooks', quickBooksFields(days)),
     h('p', {class: 'hint'}, t('These files were written from the published formats, and have not been tried in Xero or QuickBooks.')));
 }
 
@@ -38,6 +40,7 @@ export function downloadsPanel(path, period, ledger, signal) {
 const xeroFields = days => [
   {name: 'salesAccount', label: t('Sales account code'), value: XERO.salesAccount},
   days.some(day => day.tipPence !== 0) && {name: 'tipsAccount', label: t('Tips account code')},
+  days.some(day => day.overPence !== 0) && {name: 'differencesAccount', label: t('Account code for the till’s differences')},
   !XERO.outsideTax && days.some(day => day.tipPence !== 0) && {name: 'tipsTaxRate', label: t('Xero’s tax rate for tips')},
   ...[...new Set(days.flatMap(day => day.rates.map(each => each.rate)))].filter(rate => !XERO.rateNames[rate])
     .map(rate => ({name: 'taxRate', prefix: `${rate}=`, label: t('Xero’s name for the {{rate}} rate', {rate: briefPercent(rate)})})),
@@ -51,7 +54,8 @@ function quickBooksFields(days) {
     ['salesAccount', t('Sales account'), day => day.rates.length > 0 || day.unratedPence !== 0],
     ['vatAccount', capital(t('{{tax}} account', {tax})), day => day.rates.some(each => each.taxPence !== 0)],
     ['tipsAccount', t('Tips account'), day => day.tipPence !== 0],
-    ['cashAccount', t('Cash account'), paid('CASH')],
+    ['cashAccount', t('Cash account'), day => paid('CASH')(day) || day.overPence !== 0],
+    ['differencesAccount', t('Account for the till’s differences'), day => day.overPence !== 0],
     ['cardAccount', t('Account for cards in person'), paid('CARD_AT_DOOR')],
     ['doorAccount', t('Account for payments with no method recorded'), paid('AT_DOOR')],
     ['onlineAccount', t('Account for online payments'), paid('ONLINE')],

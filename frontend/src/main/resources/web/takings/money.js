@@ -11,7 +11,7 @@ import {today} from '../shared/opening.js';
 import {address, go, progress} from '../shared/router.js';
 import {failed} from '../shared/states.js';
 import {tax, TAX_TITLE} from '../shared/tax-name.js';
-import {cashUpPanel, debtsNotice, driversOf, driversPanel, owedByDrivers} from './cash.js';
+import {cashUpPanel, debtsNotice, driversOf, driversPanel, overPenceOf, owedByDrivers} from './cash.js';
 import {dayChart, hourChart} from './chart.js';
 import {unsettledBefore} from './discrepancies.js';
 import {downloadsPanel} from './downloads.js';
@@ -118,7 +118,8 @@ function sections({takings, entries, debts}, {orders, unrated, listed}, {id, pat
         offersPanel(takings), dishesPanel(takings))),
     orders, record && foldedCard(t('Voids, cash in or out, and checked orders'), {id: 'till-log'}, record),
     downloadsPanel(path, period, ledger, leaving),
-    !isEmpty && [!day && daysPanel(id, ledger.days), entriesPanel(path, period, drivers, leaving)],
+    !day && ledger.days.length > 0 && daysPanel(id, ledger.days),
+    !isEmpty && entriesPanel(path, period, drivers, leaving),
   ];
 }
 
@@ -130,6 +131,8 @@ function headline({orders, open, ledger}, period, drivers) {
       h('p', {id: 'net-takings'}, amount(ledger.totals.grossPence)),
       h('p', {class: 'small'}, h('strong', {}, periodName(period)))),
     h('dl', {}, tile(period.from === period.to ? t('Cash in the till') : t('Cash into the till'), ledger.cashInTillPence, 'till'),
+      period.from !== period.to && ledger.days.some(isCounted)
+        && h('div', {id: 'differences'}, h('dt', {}, t('Till differences')), h('dd', {}, differencesOf(ledger.days))),
       drivers.length > 0 && tile(t('Owed by drivers'), owedByDrivers(drivers), 'owed'), tile(t('Card and online'), paid('CARD_AT_DOOR') + paid('ONLINE')),
       paid('AT_DOOR') !== 0 && tile(t('Method not recorded'), paid('AT_DOOR'), 'no-method'), tile(TAX_TITLE, ledger.totals.taxPence)),
     h('p', {class: 'soft small'}, t('{{count}} completed orders', {count: orders}), open > 0 && [', ', t('{{count}} orders still open', {count: open})], '. ',
@@ -197,10 +200,21 @@ function offersPanel({offers, discountPence}) {
 const dishesPanel = ({dishes}) => dishes.length > 0 && panel(t('Best sellers'), h('table', {}, tableHead(t('Dish'), t('Sold'), t('Amount')),
   h('tbody', {}, dishes.map(dish => tableRow(dishName(dish), [dish.inDeals ? t('{{number}} + {{inDeals}} in deals', {number: dish.quantity, inDeals: dish.inDeals}) : String(dish.quantity), dish.totalPence])))));
 
-const daysPanel = (id, days) => foldedCard(t('Day by day'), {id: 'days'},
-  h('table', {}, tableHead(t('Day'), t('Takings'), TAX_TITLE, t('Cash-up')), h('tbody', {}, days.map(({day, totals, cashInTillPence, cashedUpAt, countedCashPence = cashInTillPence}) => {
-    const overPence = countedCashPence - cashInTillPence;
-    return tableRow(h('a', {href: address('money', id, {from: day})}, shortDay(day)), [totals.grossPence, totals.taxPence,
-      !cashedUpAt ? t('Not done') : overPence === 0 ? t('Done')
-        : overPence < 0 ? t('{{amount}} short', {amount: money(-overPence)}) : t('{{amount}} over', {amount: money(overPence)})]);
-  }))));
+const isCounted = day => day.countedCashPence !== undefined;
+
+/** Shortages and surpluses offset each other. */
+function differencesOf(days) {
+  const overPence = days.reduce((sum, day) => sum + overPenceOf(day), 0);
+  return overPence === 0 ? amount(0)
+    : overPence < 0 ? t('{{amount}} short', {amount: money(-overPence)}) : t('{{amount}} over', {amount: money(overPence)});
+}
+
+const cashUpOf = day => !day.cashedUpAt ? t('Not done') : !isCounted(day) ? t('Not counted') : overPenceOf(day) === 0 ? t('No difference') : differencesOf([day]);
+
+function daysPanel(id, days) {
+  const sum = name => days.reduce((pence, {totals}) => pence + totals[name], 0);
+  return foldedCard(t('Day by day'), {id: 'days'},
+    h('table', {}, tableHead(t('Day'), t('Takings'), TAX_TITLE, t('Cash-up')), h('tbody', {},
+      days.map(each => tableRow(h('a', {href: address('money', id, {from: each.day})}, shortDay(each.day)), [each.totals.grossPence, each.totals.taxPence, cashUpOf(each)])),
+      tableRow(t('Total'), [sum('grossPence'), sum('taxPence'), days.some(isCounted) ? differencesOf(days) : ''], TOTAL))));
+}

@@ -43,7 +43,11 @@ public final class TakingsText {
 
   private record Debt(String name, long owesPence) {}
 
-  private record Day(String day, long cashInTillPence, String cashedUpAt, Long countedCashPence) {}
+  private record Day(String day, long cashInTillPence, String cashedUpAt, Long countedCashPence) {
+    long overPence() {
+      return countedCashPence - cashInTillPence;
+    }
+  }
 
   private record CashFlow(
       List<ByPaymentMethod> ways,
@@ -104,6 +108,14 @@ public final class TakingsText {
         lines.add(day.day() + " is cashed up." + difference(screen, day));
       }
     }
+    List<Day> counted =
+        ledger.days().stream().filter(day -> day.countedCashPence() != null).toList();
+    if (counted.size() > 1) {
+      lines.add(
+          screen.bill(
+              "Till differences in all",
+              screen.money(counted.stream().mapToLong(Day::overPence).sum())));
+    }
     lines.addAll(vat(screen, ledger.totals()));
     lines.add("");
     return lines;
@@ -111,9 +123,9 @@ public final class TakingsText {
 
   private static String difference(Screen screen, Day day) {
     if (day.countedCashPence() == null) {
-      return "";
+      return " The till was not counted.";
     }
-    long over = day.countedCashPence() - day.cashInTillPence();
+    long over = day.overPence();
     return over == 0
         ? " The till was correct."
         : " The till was %s %s."

@@ -59,6 +59,11 @@ public final class FeatureLevel {
   /** A hand-over names its tap, so that a second one for the same amount is noticed. */
   public static final int HAND_OVER_TAPS = 13;
 
+  /**
+   * Cash that is paid in or out is counted by day, so that a cash-up notices what it has missed.
+   */
+  public static final int COUNTED_CASH_MOVES = 13;
+
   /** The question about an account's email address stays open, and stops its reset links. */
   public static final int ADDRESS_QUESTIONS = 13;
 

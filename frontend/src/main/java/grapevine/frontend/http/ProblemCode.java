@@ -148,6 +148,10 @@ public enum ProblemCode {
       409,
       "This day is already cashed up, with a different count",
       "Nothing was changed. Later changes to the day appear as adjustments."),
+  TILL_CHANGED(
+      409,
+      "The till has changed",
+      "The day was not cashed up. Check what the till should have now, and try again with a new idempotency key."),
   DAY_CLOSED(
       409,
       "This day is cashed up",

@@ -10,6 +10,7 @@ import grapevine.ordering.BusinessDay;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.orders.HandOver.Ruling;
 import grapevine.ordering.orders.Refundable;
 import grapevine.ordering.payments.IssueCreditNotes;
@@ -90,9 +91,29 @@ public sealed interface LedgerQuery<A extends Answer> extends Query<A> {
     }
   }
 
-  /** The fields are those of {@link CashUp}. */
-  record PreparedCashUp(LedgerAmounts amounts, List<CashUp.Adjustment> adjustments)
-      implements Answer {}
+  /**
+   * The first two fields are those of {@link CashUp}.
+   *
+   * @param cashMoves as in {@link CashUpDay}; null on the waiting day
+   */
+  record PreparedCashUp(
+      LedgerAmounts amounts,
+      List<CashUp.Adjustment> adjustments,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Level13.class)
+          Integer cashMoves)
+      implements Answer {
+    /**
+     * What the till should have once these totals are final.
+     *
+     * @param day the day's report, for the cash that is in no entry
+     */
+    public long cashInTillPence(LedgerReport day) {
+      LedgerAmounts all =
+          adjustments.stream().map(CashUp.Adjustment::amounts).reduce(amounts, LedgerAmounts::plus);
+      long movedPence = day.till() == null ? 0 : day.till().movedPence();
+      return all.heldBy(null, ReportedPaymentMethod.CASH) + movedPence + day.lateCashPence();
+    }
+  }
 
   /** When the business day of this time was cashed up. */
   record GetCashUpTime(String restaurantId, long dayMillis)

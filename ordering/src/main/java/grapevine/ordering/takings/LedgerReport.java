@@ -107,7 +107,12 @@ public record LedgerReport(
       LedgerAmounts totals,
       long cashInTillPence,
       String cashedUpAt,
-      Long countedCashPence) {}
+      Long countedCashPence) {
+    /** What the till was over; negative if it was short. 0 if it was not counted. */
+    public long differencePence() {
+      return countedCashPence == null ? 0 : countedCashPence - cashInTillPence;
+    }
+  }
 
   /**
    * @param hour on the restaurant's clock, from 0 to 23

@@ -1,9 +1,11 @@
 package grapevine.ordering.takings;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
+import grapevine.ordering.ForcedStorageSchema;
 import grapevine.ordering.OperationKind;
 import grapevine.ordering.OperationType;
 import org.jspecify.annotations.NullMarked;
@@ -32,11 +34,28 @@ public record MoveTillCash(
     Bounds.required("by", by, Bounds.ID_CHARS);
   }
 
+  /** A stored fact: how often cash was moved on one day. */
+  record Count(int moves) {
+    static final Count NONE = new Count(0);
+
+    static String key(String restaurantId, String day) {
+      return ForcedStorageSchema.key("cash-moves", restaurantId, day);
+    }
+
+    static int in(ForcedState state, String restaurantId, String day) {
+      return state.find(key(restaurantId, day), Count.class).orElse(NONE).moves;
+    }
+  }
+
   @Override
   public ForcedResult decide(ForcedState state) {
-    return state.get(CashUp.key(restaurantId, day)).isPresent()
-        ? ForcedResult.SUPERSEDED
-        : ForcedResult.DONE;
+    if (state.get(CashUp.key(restaurantId, day)).isPresent()) {
+      return ForcedResult.SUPERSEDED;
+    }
+    if (state.level() >= FeatureLevel.COUNTED_CASH_MOVES) {
+      state.keep(Count.key(restaurantId, day), new Count(Count.in(state, restaurantId, day) + 1));
+    }
+    return ForcedResult.DONE;
   }
 
   @Override

@@ -123,9 +123,11 @@ public record TakingsReader(
       return Permission.MANAGE.refusalFor(prepare.viewer(), prepare.restaurantId());
     }
     BusinessDay day = day(prepare.day());
+    String movesKey = MoveTillCash.Count.key(prepare.restaurantId(), prepare.day());
     return new LedgerQuery.PreparedCashUp(
         ofDay(prepare.restaurantId(), day, prepare.atMillis()).ledger().totals(),
-        adjustments(prepare.restaurantId(), prepare.atMillis()).arriving(day));
+        adjustments(prepare.restaurantId(), prepare.atMillis()).arriving(day),
+        committed.fact(movesKey, MoveTillCash.Count.class).orElse(MoveTillCash.Count.NONE).moves());
   }
 
   public Answer answer(LedgerQuery.GetCashOwed get) throws CommittedState.Outdated {

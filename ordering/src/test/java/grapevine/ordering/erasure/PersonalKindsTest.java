@@ -84,7 +84,7 @@ class PersonalKindsTest {
       guest link owner owned staff claim told announced mail-stopped address-question mailed-link erasure erasure-turns
       last-erasure comparison money-cases quarters stock stocktake shop-address address-of-shop
       erasure-emptied record retention voucher vouchers vouchers-of webhook webhooks
-      delivered last-batch journal journal-day cash-up marketplace-terms invitations tablet tablets
+      delivered last-batch journal journal-day cash-moves cash-up marketplace-terms invitations tablet tablets
       dropped-email dropped-stripe-account
       grant access-ending removal second-factor-rule blocks promised refused-number
       """;

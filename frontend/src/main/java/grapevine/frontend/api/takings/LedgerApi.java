@@ -3,6 +3,7 @@ package grapevine.frontend.api.takings;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterEndpointWrapper;
@@ -27,6 +28,7 @@ import grapevine.ordering.takings.CreditNote;
 import grapevine.ordering.takings.GetTakings;
 import grapevine.ordering.takings.HandInCash;
 import grapevine.ordering.takings.LedgerQuery;
+import grapevine.ordering.takings.LedgerReport;
 import grapevine.ordering.takings.MoveTillCash;
 import grapevine.ordering.takings.RecordLateCash;
 import grapevine.ordering.takings.Takings;
@@ -72,8 +74,15 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
     }
   }
 
-  /** The day is required, because a cash-up cannot be undone and today changes at 04:00. */
-  record CashUpRequest(String day, Long countedCashPence) {
+  /**
+   * @param day required, because a cash-up cannot be undone and today changes at 04:00
+   * @param expectedCashPence what the caller was told that the till should have; null if they have
+   *     not said
+   */
+  record CashUpRequest(
+      String day,
+      Long countedCashPence,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Long expectedCashPence) {
     CashUpRequest {
       Bounds.required("day", day, Bounds.NAME_CHARS);
       if (countedCashPence != null) {
@@ -248,21 +257,53 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
     String name = day.date().toString();
     return ReportSteps.ask(
             call, new LedgerQuery.PrepareCashUp(restaurantId, call.viewer(), name, now))
+        .thenCompose(seen -> requireTill(call, restaurantId, name, body, seen.answer()))
         .thenCompose(
-            seen -> {
-              LedgerQuery.PreparedCashUp totals = seen.answer();
+            totals -> {
               CashUp cashUp =
                   new CashUp(totals.amounts(), totals.adjustments(), body.countedCashPence(), now);
-              return call.force(
-                  call.callId(), call.requestHash(body), new CashUpDay(restaurantId, name, cashUp));
+              boolean checksMoves =
+                  body.expectedCashPence() != null
+                      && call.level() >= FeatureLevel.COUNTED_CASH_MOVES;
+              CashUpDay update =
+                  new CashUpDay(
+                      restaurantId, name, cashUp, checksMoves ? totals.cashMoves() : null);
+              return call.force(call.callId(), call.requestHash(body), update);
             })
         .thenCompose(
             ruled -> {
               if (ruled.result() instanceof ForcedResult.Superseded) {
                 throw ProblemCode.ALREADY_CASHED_UP.refused();
               }
+              if (ruled.result() instanceof ForcedResult.AccountChanged) {
+                throw ProblemCode.TILL_CHANGED.refused();
+              }
               ForcedCall.requireDone(ruled.result());
               return takings(call, restaurantId, day);
+            });
+  }
+
+  /** Refuses totals that would record another difference than the caller has confirmed. */
+  private static CompletableFuture<LedgerQuery.PreparedCashUp> requireTill(
+      ApiCallContext call,
+      String restaurantId,
+      String day,
+      CashUpRequest body,
+      LedgerQuery.PreparedCashUp totals) {
+    if (body.expectedCashPence() == null) {
+      return CompletableFuture.completedFuture(totals);
+    }
+    return ReportSteps.ask(
+            call, new GetTakings(restaurantId, call.viewer(), day, 1, call.nowMillis()))
+        .thenApply(
+            seen -> {
+              LedgerReport ledger = seen.answer().takings().ledger();
+              // A retry must get its first answer, whatever has arrived since.
+              boolean isOpen = ledger.days().stream().allMatch(it -> it.cashedUpAt() == null);
+              if (isOpen && totals.cashInTillPence(ledger) != body.expectedCashPence()) {
+                throw ProblemCode.TILL_CHANGED.refused();
+              }
+              return totals;
             });
   }
 

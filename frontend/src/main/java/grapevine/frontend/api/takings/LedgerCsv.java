@@ -36,6 +36,9 @@ final class LedgerCsv {
   private static final List<String> ADDED_TAX =
       List.of("Added tax name", "Added tax rate", "Taxable", "Added tax");
 
+  private static final List<String> TILL =
+      List.of("Expected in till", "Counted in till", "Till difference");
+
   /**
    * The cells of one row under {@link #AMOUNTS} and {@link #ADDED_TAX}.
    *
@@ -46,11 +49,14 @@ final class LedgerCsv {
       this(cells, driverId, Collections.nCopies(ADDED_TAX.size(), null));
     }
 
+    static List<Object> withoutAmounts(CsvCells format, String name) {
+      return Arrays.asList(format.region().currency(), name, null, null, null, null, null, null);
+    }
+
     /** The rated rows contain this tax too, so it has columns of its own. */
     static Part added(CsvCells format, TaxAmount tax) {
       return new Part(
-          Arrays.asList(
-              format.region().currency(), "ADDED_TAX", null, null, null, null, null, null),
+          withoutAmounts(format, "ADDED_TAX"),
           null,
           Arrays.asList(
               format.nameOf(tax),
@@ -109,10 +115,22 @@ final class LedgerCsv {
   }
 
   static byte[] ofDays(Region region, List<LedgerReport.Day> days, CsvDialect dialect) {
-    CsvFileWriter file = new CsvFileWriter(joined(List.of("Day"), AMOUNTS, ADDED_TAX), dialect);
+    CsvCells format = new CsvCells(region);
+    CsvFileWriter file =
+        new CsvFileWriter(joined(List.of("Day"), AMOUNTS, ADDED_TAX, TILL), dialect);
+    List<Object> noTill = Collections.nCopies(TILL.size(), null);
     for (LedgerReport.Day day : days) {
-      parts(new CsvCells(region), day.totals())
-          .forEach(part -> file.add(joined(List.of(day.day()), part.cells, part.addedTax)));
+      parts(format, day.totals())
+          .forEach(part -> file.add(joined(List.of(day.day()), part.cells, part.addedTax, noTill)));
+      if (day.countedCashPence() != null) {
+        Part part = new Part(Part.withoutAmounts(format, "CASH_UP"), null);
+        List<Object> till =
+            List.of(
+                format.amount(day.cashInTillPence()),
+                format.amount(day.countedCashPence()),
+                format.amount(day.differencePence()));
+        file.add(joined(List.of(day.day()), part.cells, part.addedTax, till));
+      }
     }
     return file.bytes();
   }

@@ -29,6 +29,7 @@ final class QuickBooksJournals {
     "doorAccount",
     "onlineAccount",
     "outstandingAccount",
+    "differencesAccount",
     "prefix"
   };
 
@@ -53,7 +54,8 @@ final class QuickBooksJournals {
     CARD("cardAccount", "cards at the door"),
     DOOR("doorAccount", "payments at the door with no stated method"),
     ONLINE("onlineAccount", "online payments"),
-    OUTSTANDING("outstandingAccount", "money that is disputed, unpaid or owed to customers");
+    OUTSTANDING("outstandingAccount", "money that is disputed, unpaid or owed to customers"),
+    DIFFERENCES("differencesAccount", "till short or over");
 
     private final String parameter;
     private final String contents;
@@ -92,11 +94,11 @@ final class QuickBooksJournals {
   }
 
   byte[] write(List<LedgerReport.Day> days) {
-    return file.write(
-        days, day -> lines(day.totals()).stream().map(line -> cells(day, line)).toList());
+    return file.write(days, day -> lines(day).stream().map(line -> cells(day, line)).toList());
   }
 
-  private List<Line> lines(LedgerAmounts totals) {
+  private List<Line> lines(LedgerReport.Day day) {
+    LedgerAmounts totals = day.totals();
     List<Line> lines = new ArrayList<>();
     totals.payments().forEach(paid -> lines.add(new Line(Account.of(paid.way()), paid.pence())));
     lines.add(new Line(Account.OUTSTANDING, totals.outstandingPence()));
@@ -125,6 +127,10 @@ final class QuickBooksJournals {
       lines.add(new Line(Account.SALES, "cash rounding", -totals.roundingPence()));
     }
     lines.add(new Line(Account.TIPS, -totals.tipPence()));
+    if (file.optional(Account.DIFFERENCES.parameter).isPresent()) {
+      lines.add(new Line(Account.CASH, Account.DIFFERENCES.contents, day.differencePence()));
+      lines.add(new Line(Account.DIFFERENCES, -day.differencePence()));
+    }
     lines.removeIf(line -> line.debitPence == 0);
     return lines;
   }

@@ -28,6 +28,7 @@ final class XeroInvoices {
     "to",
     "salesAccount",
     "tipsAccount",
+    "differencesAccount",
     "taxRate",
     "unratedTaxRate",
     "tipsTaxRate",
@@ -108,19 +109,36 @@ final class XeroInvoices {
               null));
     }
     if (totals.roundingPence() != null) {
-      // No parameter is required for it, because programs from before cash was rounded send none.
-      String rate =
-          file.optional("tipsTaxRate")
-              .or(() -> defaults.map(AccountingDefaults::outsideTax))
-              .orElse("Tax Exempt");
-      lines.add(line(day, "Cash rounding", sales, rate, totals.roundingPence(), format.amount(0)));
+      lines.add(
+          line(
+              day, "Cash rounding", sales, outsideTax(), totals.roundingPence(), format.amount(0)));
     }
     if (totals.tipPence() != 0) {
       String tips = file.required("tipsAccount", "the account code for tips");
       String rate = given("tipsTaxRate", AccountingDefaults::outsideTax, "the tax rate for tips");
       lines.add(line(day, "Tips", tips, rate, totals.tipPence(), format.amount(0)));
     }
+    if (day.differencePence() != 0) {
+      file.optional("differencesAccount")
+          .ifPresent(
+              account ->
+                  lines.add(
+                      line(
+                          day,
+                          "Till short or over",
+                          account,
+                          outsideTax(),
+                          day.differencePence(),
+                          format.amount(0))));
+    }
     return lines;
+  }
+
+  /** No parameter is required for it, because programs from before cash was rounded send none. */
+  private String outsideTax() {
+    return file.optional("tipsTaxRate")
+        .or(() -> defaults.map(AccountingDefaults::outsideTax))
+        .orElse("Tax Exempt");
   }
 
   /** A parameter that is required unless the country has a default for it. */

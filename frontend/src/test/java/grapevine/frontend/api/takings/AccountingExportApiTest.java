@@ -61,14 +61,14 @@ class AccountingExportApiTest {
 
     assertThat(owner().download(path("/takings/export" + WEEK)).lines())
         .containsExactly(
-            "\uFEFFDay,Currency,Part,VAT rate,Gross,Net,VAT,Payment method,Paid,Added tax name,Added tax rate,Taxable,Added tax",
-            "2027-01-11,GBP,RATED,20,12.00,10.00,2.00,,,,,,",
-            "2027-01-11,GBP,RATED,0,3.10,3.10,0.00,,,,,,",
-            "2027-01-11,GBP,UNRATED,,0.30,,,,,,,,",
-            "2027-01-11,GBP,TIP,,0.50,0.50,0.00,,,,,,",
-            "2027-01-11,GBP,PAYMENT,,,,,CASH,15.90,,,,",
-            "2027-01-15,GBP,RATED,20,-12.00,-10.00,-2.00,,,,,,",
-            "2027-01-15,GBP,PAYMENT,,,,,CASH,-12.00,,,,");
+            "\uFEFFDay,Currency,Part,VAT rate,Gross,Net,VAT,Payment method,Paid,Added tax name,Added tax rate,Taxable,Added tax,Expected in till,Counted in till,Till difference",
+            "2027-01-11,GBP,RATED,20,12.00,10.00,2.00,,,,,,,,,",
+            "2027-01-11,GBP,RATED,0,3.10,3.10,0.00,,,,,,,,,",
+            "2027-01-11,GBP,UNRATED,,0.30,,,,,,,,,,,",
+            "2027-01-11,GBP,TIP,,0.50,0.50,0.00,,,,,,,,,",
+            "2027-01-11,GBP,PAYMENT,,,,,CASH,15.90,,,,,,,",
+            "2027-01-15,GBP,RATED,20,-12.00,-10.00,-2.00,,,,,,,,,",
+            "2027-01-15,GBP,PAYMENT,,,,,CASH,-12.00,,,,,,,");
     assertThat(
             cells(
                 "/ledger/export?from=2027-01-01&to=2027-12-31",
@@ -85,6 +85,45 @@ class AccountingExportApiTest {
             "2027-01-11 18:00|PAYMENT|||15.90",
             "2027-01-15 12:00|REFUND|-12.00|-2.00|",
             "2027-01-15 12:00|REFUND|||-12.00");
+  }
+
+  @Test
+  void the_files_of_days_have_what_the_till_was_short_or_over() throws IOException {
+    completed(shop.basket(pie));
+    done(owner().post(path("/cash-ups"), "{'day':'" + MONDAY + "','countedCashPence':1150}"));
+    shop.setClock("2027-01-13T18:00:00Z");
+    done(owner().post(path("/cash-ups"), "{'day':'2027-01-12','countedCashPence':20}"));
+    done(owner().post(path("/cash-ups"), "{'day':'2027-01-13'}"));
+
+    assertThat(
+            cells(
+                "/takings/export" + WEEK,
+                "Day",
+                "Part",
+                "Expected in till",
+                "Counted in till",
+                "Till difference"))
+        .filteredOn(row -> row.contains("CASH_UP"))
+        .containsExactly(
+            "2027-01-11|CASH_UP|12.00|11.50|-0.50", "2027-01-12|CASH_UP|0.00|0.20|0.20");
+    assertThat(
+            cells(
+                "/takings/xero" + WEEK + "&differencesAccount=860",
+                "*AccountCode",
+                "*UnitAmount",
+                "TaxAmount"))
+        .containsExactly("200|12.00|2.00", "860|-0.50|0.00", "860|0.20|0.00");
+    String journals = "/takings/quickbooks" + WEEK + ACCOUNTS;
+    assertThat(cells(journals + "&differencesAccount=Short", "*AccountName", "*Debits", "*Credits"))
+        .containsExactly(
+            "Cash|12.00|",
+            "Sales||10.00",
+            "VAT||2.00",
+            "Cash||0.50",
+            "Short|0.50|",
+            "Cash|0.20|",
+            "Short||0.20");
+    assertThat(cells(journals, "*AccountName")).containsExactly("Cash", "Sales", "VAT");
   }
 
   @Test

@@ -4573,6 +4573,69 @@ paths:
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/orders/{orderId}/settlement':
+    parameters: [{$ref: '#/components/parameters/OrderId'}, {$ref: '#/components/parameters/CausalToken'},
+      {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: getSettlement
+      tags: [payments]
+      summary: See the choices for a surprise from Stripe (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      description: >-
+        A surprise is any report about refunds but a lone refund in Stripe's dashboard or a lone failed refund. It changes no sale, and the order gets
+        no automatic refund until it is settled.
+      parameters:
+        - {name: soldPence, in: query, schema: {type: integer, minimum: 0},
+          description: 'Asks for the one choice with this price. A price above that of the dishes is cut to it, and a cancelled order costs 0'}
+      responses:
+        '200':
+          description: What was sold, paid and given back, and the choices.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SettlementOffer'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchOrder'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    post:
+      operationId: settlePayment
+      tags: [payments]
+      summary: Settle a surprise from Stripe (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      x-recent-password: false
+      x-audit: [PAYMENT_SETTLED]
+      description: >-
+        Send one of the choices of `getSettlement`. It is refused with ORDER_CHANGED if its amounts no longer hold, or nothing waits to be settled. It
+        needs a majority of the replica managers.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PaymentSettlement'}
+            example: {soldPence: 2035, refundPence: 400, duePence: 0, method: ONLINE}
+      responses:
+        '200':
+          description: What was recorded.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/PaymentSettlement'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchOrder'}
+        '409': {$ref: '#/components/responses/NotCorrected'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   /v1/stripe/events:
     post:
       operationId: receiveStripeEvent
@@ -11164,7 +11227,7 @@ components:
           description: 'Positive if the restaurant lacks money, as after a dispute. Negative if it owes money, as after a failed refund'}
     LedgerEntryKind:
       enum: [SALE, SHORTENING, PAYMENT, CORRECTION, CANCELLATION, REFUND, REFUND_FAILED, REFUND_REPAID, REFUND_CANCELLED, DISPUTE, DISPUTE_WON,
-        CASH_HANDED_IN, ADJUSTMENT, CASH_ROUNDING, AMENDMENT, TIP]
+        CASH_HANDED_IN, ADJUSTMENT, CASH_ROUNDING, AMENDMENT, TIP, REFUND_UNEXPLAINED, SETTLEMENT]
       description: >-
         SALE: an order as it was placed, once it is completed or paid. SHORTENING and AMENDMENT: staff removed or added dishes, or changed the fees.
         PAYMENT: money was charged online or collected in person, or that was corrected. TIP: a tip was given at the hand-over.
@@ -11172,7 +11235,8 @@ components:
         removed dishes from a completed order. CANCELLATION: an order with a sale came to nothing; it has the time of the sale unless an operator
         cancelled a completed order. If a concurrent completion or cancellation wins, a second CANCELLATION with opposite amounts reverses it.
         REFUND: money went back; it reduces the sale unless a correction or cancellation has done so. REFUND_FAILED:
-        that money came back, and is owed. REFUND_REPAID: it was paid after all. REFUND_CANCELLED: the refund is neither paid nor owed. DISPUTE and
+        that money came back or never left, and is owed. REFUND_REPAID: it was paid after all. REFUND_UNEXPLAINED: Stripe paid out money that no
+        REFUND explains. SETTLEMENT: a manager settled a surprise. REFUND_CANCELLED, only from before 0.9.0: a refund was reversed. DISPUTE and
         DISPUTE_WON: a bank took money back, or returned it; the sale and its tax stay. ADJUSTMENT: see `cashUpDay`. Whatever happened to an old order
         before the ledger existed has the time of its sale. CASH_ROUNDING: what was gained or lost because cash is rounded, in `roundingPence`. An order that is handed
         over before the day that it is for has its entries at that time, if a majority can be reached.
@@ -11607,6 +11671,39 @@ components:
         currency: {$ref: '#/components/schemas/Currency'}
         pence: {$ref: '#/components/schemas/Pence'}
         ways: {type: array, items: {$ref: '#/components/schemas/LedgerPayment'}, description: How much goes back by each method}
+    SettlementChoice:
+      type: object
+      additionalProperties: false
+      required: [soldPence, refundPence, duePence]
+      properties:
+        soldPence: {$ref: '#/components/schemas/Pence', description: The order's price afterwards}
+        refundPence: {$ref: '#/components/schemas/Pence', description: What goes back to the customer now}
+        duePence: {$ref: '#/components/schemas/Pence', description: What the customer still has to pay afterwards}
+    PaymentSettlement:
+      type: object
+      description: A choice, with the way that its refund goes back
+      additionalProperties: false
+      required: [soldPence, refundPence, duePence]
+      properties:
+        soldPence: {$ref: '#/components/schemas/Pence'}
+        refundPence: {$ref: '#/components/schemas/Pence'}
+        duePence: {$ref: '#/components/schemas/Pence'}
+        method: {enum: [ONLINE, CASH, CARD_AT_DOOR, null],
+          description: 'ONLINE sends the refund through Stripe. The others record that staff have paid it. Leave it out for a bank transfer'}
+    SettlementOffer:
+      type: object
+      additionalProperties: false
+      required: [soldPence, paidPence, givenBackPence, owedPence, refunds, choices]
+      properties:
+        currency: {$ref: '#/components/schemas/Currency'}
+        soldPence: {$ref: '#/components/schemas/Pence', description: The price in the books}
+        paidPence: {$ref: '#/components/schemas/Pence', description: 'All payments, before any refund'}
+        givenBackPence: {$ref: '#/components/schemas/Pence', description: 'What has really gone back, or is under way'}
+        owedPence: {type: integer, description: What the refunds in the books exceed that by. It can be negative}
+        refunds: {type: array, items: {$ref: '#/components/schemas/Refund'}}
+        choices: {type: array, items: {$ref: '#/components/schemas/SettlementChoice'},
+          description: The most likely first. Empty if nothing waits to be settled}
+        test: {const: true, description: 'Present for a test order, whose money can go back only through Stripe'}
     Repayment:
       type: object
       additionalProperties: false
@@ -11635,6 +11732,7 @@ components:
           description: 'The amount paid at the counter, or collected at the door before a correction or a concurrent change altered the amount due'}
         cashStepPence: {type: integer, minimum: 2, description: 'Present if the amount in cash is rounded to a multiple of this. `toCollectPence` is rounded'}
         chargedAtOnce: {const: true, description: 'Present if the customer has paid online by a method without a hold, such as iDEAL'}
+        unsettled: {const: true, description: 'Present while a surprise from Stripe waits for a manager. See `getSettlement`'}
         door:
           type: object
           additionalProperties: false
@@ -11651,9 +11749,8 @@ components:
         id: {$ref: '#/components/schemas/Id'}
         pence: {$ref: '#/components/schemas/Pence'}
         state: {enum: [WANTED, STOPPED, PENDING, DONE, FAILED, BY_HAND],
-          description: 'STOPPED: the refund was not made, or was cancelled at Stripe. FAILED: the restaurant owes the money, as it does if an automatic
-            refund is cancelled. If other refunds leave less of the payment than has failed, `pence` falls to what is left, or the refund becomes
-            STOPPED. BY_HAND: the restaurant paid the refund itself'}
+          description: 'FAILED: the restaurant owes the money. STOPPED: the refund was not made, and the settlement of a surprise deals with
+            its amount. BY_HAND: the restaurant paid the refund itself'}
         reason: {type: string, description: Absent if the refund was created directly at Stripe}
         at: {$ref: '#/components/schemas/Time'}
         automatic: {type: boolean, description: 'Whether the refund was made automatically, because the order was cancelled or dishes were removed'}
@@ -12347,8 +12444,9 @@ components:
         id: {type: string, description: "The problem's id, which is unique within its order"}
         kind:
           enum: [OWED, REFUND_STOPPED, NOT_PAID, KEPT, DISPUTE, FAILING, PAYMENT_UNKNOWN, SECOND_PAYMENT, PAYMENT_MISSING, REFUNDED_TWICE,
-            PAYMENT_DIFFERED, REFUND_DIFFERED, DISPUTE_DIFFERED, REFUND_PENDING, REFUND_COVERED, OVER_REFUNDED]
+            PAYMENT_DIFFERED, REFUND_DIFFERED, DISPUTE_DIFFERED, REFUND_PENDING, REFUND_COVERED, OVER_REFUNDED, SURPRISE]
           description: >-
+            SURPRISE: see `getSettlement`. Its `pence` is 0. From 0.9.0 on, it replaces REFUND_STOPPED, REFUND_COVERED, OVER_REFUNDED and REFUNDED_TWICE.
             OWED: a refund has failed. REFUND_STOPPED: a manual refund was not made. NOT_PAID: the food was cooked, but the online payment was
             released or refunded. KEPT: Stripe has captured money that the payment ledger shows as released. DISPUTE: a dispute is open or lost,
             and `pence` is the disputed amount; a status that begins with `warning_` is an inquiry, which has taken no money.
@@ -12455,7 +12553,7 @@ components:
         orders: {type: integer, minimum: 0, maximum: 1000}
         moreOrders: {type: boolean, description: Whether there are more orders than were counted}
     DeedKind:
-      enum: [COURIER_APPROVED, APPROVAL_WITHDRAWN, REFUND, REFUND_REPAID, DAY_CASHED_UP, ORDER_CANCELLED, ORDER_SHORTENED, RESET_LINK, INVITATION,
+      enum: [COURIER_APPROVED, APPROVAL_WITHDRAWN, REFUND, REFUND_REPAID, PAYMENT_SETTLED, DAY_CASHED_UP, ORDER_CANCELLED, ORDER_SHORTENED, RESET_LINK, INVITATION,
         INVITATION_WITHDRAWN, ACCOUNT_CREATED, ACCOUNT_DELETED, RESTAURANT_GIVEN, OWNER_REMOVED, SETTINGS, EXPORT, ERASURE, RETENTION,
         DATE_CONFIRMED,
         KIT_DOWNLOADED, KIT_REVOKED, PAYMENTS_CORRECTED, SALE_VOIDED, CUSTOMERS_DOWNLOADED, TABLET_PAIRED, TABLET_REMOVED, TERMS_SET,
@@ -12501,6 +12599,7 @@ components:
           additionalProperties: false
           properties:
             pence: {$ref: '#/components/schemas/Pence'}
+            soldPence: {$ref: '#/components/schemas/Pence'}
             refundId: {$ref: '#/components/schemas/Id'}
             tabletId: {$ref: '#/components/schemas/Id'}
             webhookId: {$ref: '#/components/schemas/Id'}

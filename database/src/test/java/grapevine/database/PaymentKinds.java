@@ -14,6 +14,7 @@ import grapevine.ordering.books.Entry;
 import grapevine.ordering.books.EntryKind;
 import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.books.Sale;
+import grapevine.ordering.books.Settlement;
 import grapevine.ordering.books.Transfer;
 import grapevine.ordering.orders.ActorRole;
 import grapevine.ordering.orders.AmendOrder;
@@ -54,6 +55,7 @@ import grapevine.ordering.payments.RefreshPayment;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.payments.RefundedLine;
 import grapevine.ordering.payments.ResolvePaymentIssue;
+import grapevine.ordering.payments.SettlePayment;
 import grapevine.ordering.payments.StartReconciliation;
 import grapevine.ordering.payments.SyncPaymentWithAccount;
 import grapevine.ordering.payments.SyncPaymentWithOrder;
@@ -107,6 +109,7 @@ final class PaymentKinds {
                 some.pick(REFUNDS),
                 some.chance(0.5) ? Long.valueOf(some.millis()) : null,
                 some.chance(0.3) ? some.pick(AT_DOOR) : null));
+    all.put(SettlePayment.class, (some, call) -> settlement(some));
     all.put(
         IssueCreditNotes.class,
         (some, call) -> new IssueCreditNotes(order(some), some.pick(List.of(0, 1, 2)), List.of()));
@@ -157,6 +160,22 @@ final class PaymentKinds {
                 RESTAURANT,
                 day(some),
                 new CashUp(LedgerAmounts.ZERO, List.of(), (long) some.below(2), some.millis())));
+  }
+
+  private static Operation settlement(Universe some) {
+    String id = some.pick(REFUNDS);
+    long atMillis = some.millis();
+    Entry.Cause cause = new Entry.Cause("settled", atMillis, SettlePayment.refundIdOf(id));
+    return new SettlePayment(
+        order(some),
+        RESTAURANT,
+        id,
+        new Settlement.Outcome(500, some.pick(List.of(0L, 100L)), 0),
+        PaymentMethod.ONLINE,
+        Entry.moving(cause, EntryKind.SETTLEMENT, List.of()),
+        some.pick(List.of(0, 1, 2)),
+        seen(some),
+        atMillis);
   }
 
   private static String day(Universe some) {

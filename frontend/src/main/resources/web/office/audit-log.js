@@ -21,6 +21,8 @@ const KINDS = {
   REFUND: [t('Refunds'), (who, {details, order, restaurant}) =>
     tParts('{{who}} refunded {{amount}} of {{order}} at {{restaurant}}.', {who, amount: money(details.pence), order: orderLink(order), restaurant: place(restaurant)})],
   REFUND_REPAID: [t('Failed refunds repaid'), (who, {order}) => tParts('{{who}} marked a failed refund of {{order}} as repaid.', {who, order: orderLink(order)})],
+  PAYMENT_SETTLED: [t('Refunds settled by a manager'), (who, {details, order}) =>
+    tParts('{{who}} settled {{order}} at a price of {{price}}, and gave back {{amount}}.', {who, order: orderLink(order), price: money(details.soldPence), amount: money(details.pence)})],
   DAY_CASHED_UP: [t('Days cashed up'), (who, {details, restaurant}) =>
     tParts('{{who}} cashed up {{day}} at {{restaurant}}.', {who, day: details.day, restaurant: place(restaurant)})],
   ORDER_CANCELLED: [t('Completed orders cancelled'), (who, {order}) => tParts('{{who}} cancelled the completed {{order}}.', {who, order: orderLink(order)})],

@@ -6,7 +6,8 @@ import {money, when} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {paged} from '../shared/paged.js';
 import {caseWords} from './case-words.js';
-import {askRepayment, refundState} from './refunds.js';
+import {askRepayment, refundList, refundState} from './refunds.js';
+import {surprisePanel} from './surprise.js';
 import {markedNumber} from './test-orders.js';
 
 const LOOK_MILLIS = 60_000;
@@ -31,6 +32,9 @@ function oneCase(path, order, found) {
   const said = h('div', {'aria-live': 'polite', tabindex: '-1'});
   const isOwed = found.kind === 'OWED';
   const story = h('div', {}, h('p', {class: 'typed'}, h('strong', {}, what)), h('p', {}, advice));
+  if (found.kind === 'SURPRISE') {
+    return h('div', {'data-kind': found.kind}, surprisePanel(order.orderId, story, ({refunds}) => refundList({payment: {refunds}})));
+  }
   const ask = async () => isOwed ? askRepayment(found.pence)
     : await confirmed(t('Mark this issue as resolved?'), t('It will be removed from the restaurant’s list and the operators’ list. No money will be sent.'), t('Yes, it is resolved'), t('Not yet'))
       && {orderId: order.orderId, caseId: found.id};

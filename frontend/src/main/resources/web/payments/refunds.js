@@ -5,8 +5,10 @@ import {button, choiceOf, complaint, fill, h} from '../shared/dom.js';
 import {money, when} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {reasonText} from '../shared/reasons.js';
+import {caseWords} from './case-words.js';
 import {isPaidAtCounter} from './due.js';
 import {RefundForm} from './refund-form.js';
+import {surprisePanel} from './surprise.js';
 
 const STATES = {
   WANTED: t('not sent to Stripe yet'),
@@ -74,7 +76,8 @@ export function refundPanel(orderId, changed) {
   const list = h('div');
   const said = h('div', {'aria-live': 'assertive'});
   const form = new RefundForm(path, said, changed, () => loadNotes());
-  const element = h('div', {class: 'refunding'}, list, form.element, said);
+  const surprise = h('div');
+  const element = h('div', {class: 'refunding'}, list, surprise, form.element, said);
   const repaid = refund => {
     const key = newKey();
     return refund.state === 'FAILED' && !actsAsTablet() && button(t('Mark as refunded manually'), async () => {
@@ -102,11 +105,13 @@ export function refundPanel(orderId, changed) {
   };
   element.show = order => {
     now = order;
-    const refunds = JSON.stringify([order.payment?.refunds ?? [], order.totalPence, order.status]);
+    const refunds = JSON.stringify([order.payment?.refunds ?? [], order.totalPence, order.status, order.payment?.unsettled]);
     if (shown !== refunds) {
       shown = refunds;
       const all = refundList(order, refund => [h('p', {class: 'small', 'data-refund-id': refund.id}), repaid(refund)]);
       fill(list, all && order.payment.takenPence > 0 && h('p', {}, t('Paid online: {{amount}}.', {amount: money(order.payment.takenPence)})), all);
+      const story = h('div', {}, caseWords({kind: 'SURPRISE'}).map(text => h('p', {}, text)));
+      fill(surprise, order.payment?.unsettled && (actsAsTablet() ? story : surprisePanel(orderId, story)));
       (all || form.isOpen()) && loadNotes();
     }
     form.show(order);

@@ -24,6 +24,8 @@ const KINDS = {
   CANCELLATION: [t('Cancellation'), t('Cancellations')],
   REFUND: [t('Refund'), t('Refunds')],
   REFUND_CANCELLED: [t('Refund cancelled'), t('Cancelled refunds')],
+  REFUND_UNEXPLAINED: [t('Unexpected refund at Stripe')],
+  SETTLEMENT: [t('Refunds settled by a manager')],
   PAYMENT: [t('Payment')],
   TIP: [t('Tip at the hand-over'), t('Tips at the hand-over')],
   REFUND_FAILED: [t('Refund failed')],

@@ -74,6 +74,7 @@ class DeclaredRulesTest {
           "DELETE /v1/restaurants/{restaurantId}/blocks/{blockId}",
           // LedgerApiTest
           "POST /v1/orders/{orderId}/refunds/{refundId}/repaid",
+
           // VoidRuleTest
           "PUT /v1/restaurants/{restaurantId}/discrepancies/{discrepancyId}/settlement");
 

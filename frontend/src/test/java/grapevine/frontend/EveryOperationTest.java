@@ -515,6 +515,9 @@ class EveryOperationTest {
         "",
         owner);
     done(OnlinePayments.send(frontEnd, "{\"id\":\"evt_1\"}", OnlinePayments.SECRET));
+    OnlinePayments.surprise(frontEnd, placed.text("id"));
+    String choice = frontEnd.get(order + "/settlement", owner).json().at("/choices/0").toString();
+    post(order + "/settlement", choice, owner);
   }
 
   private void talk() {

@@ -289,6 +289,9 @@ final class Scene {
       }
       frontEnd.cluster().move(orderId, statusFor(sample));
     }
+    if (!isRefused && path.endsWith("{orderId}/settlement")) {
+      OnlinePayments.surprise(frontEnd, orderId);
+    }
     if (path.contains("{refundId}") && names.putIfAbsent("refundId", "r") == null) {
       frontEnd
           .cluster()
@@ -379,7 +382,7 @@ final class Scene {
       return OrderStatus.COMPLETED;
     }
     String path = sample.operation().path();
-    if (path.contains("/refunds") || path.endsWith("/payments")) {
+    if (path.contains("/refunds") || path.endsWith("/payments") || path.endsWith("/settlement")) {
       return OrderStatus.COMPLETED;
     }
     Optional<OrderCommandKind> command =

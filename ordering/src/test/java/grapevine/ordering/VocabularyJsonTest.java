@@ -31,6 +31,7 @@ import grapevine.ordering.books.Entry;
 import grapevine.ordering.books.EntryKind;
 import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.books.Sale;
+import grapevine.ordering.books.Settlement;
 import grapevine.ordering.books.Transfer;
 import grapevine.ordering.cluster.ErasureProgress;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
@@ -139,6 +140,7 @@ import grapevine.ordering.payments.RefreshPayment;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.payments.RefundedLine;
 import grapevine.ordering.payments.ResolvePaymentIssue;
+import grapevine.ordering.payments.SettlePayment;
 import grapevine.ordering.payments.StartReconciliation;
 import grapevine.ordering.payments.SyncPaymentWithAccount;
 import grapevine.ordering.payments.SyncPaymentWithOrder;
@@ -522,6 +524,26 @@ class VocabularyJsonTest {
         Operation.class,
         """
         {"op":"record-early-sale","orderId":"PAID","restaurantId":"r","atMillis":5}\
+        """
+            .replace("PAID", PAID));
+    assertReadsBack(
+        new SettlePayment(
+            PAID,
+            "r",
+            "f",
+            new Settlement.Outcome(1600, 400, 0),
+            PaymentMethod.ONLINE,
+            Entry.moving(
+                new Entry.Cause("50002", 5L, "settled-f"), EntryKind.SETTLEMENT, List.of()),
+            2,
+            List.of(7L),
+            5),
+        Operation.class,
+        """
+        {"op":"settle-payment","orderId":"PAID","restaurantId":"r","id":"f",\
+        "outcome":{"soldPence":1600,"refundPence":400,"duePence":0},"method":"ONLINE",\
+        "entry":{"cause":{"id":"50002","atMillis":5,"refundId":"settled-f"},"kind":"SETTLEMENT",\
+        "sales":[],"transfers":[]},"version":2,"seen":[7],"atMillis":5}\
         """
             .replace("PAID", PAID));
     assertReadsBack(

@@ -41,6 +41,9 @@ public final class FeatureLevel {
   /** An order can carry the mark that it is paid in Stripe's test mode. */
   public static final int TEST_ORDERS = 13;
 
+  /** A report from Stripe that nobody has asked for is left to a manager to settle. */
+  public static final int SURPRISES = 13;
+
   /** The previous release would never resume a restaurant whose owner has not chosen the pause. */
   public static final int PAUSE_BY_DEFAULT = 13;
 

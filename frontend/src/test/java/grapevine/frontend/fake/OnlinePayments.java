@@ -10,6 +10,7 @@ import grapevine.ordering.connections.SetStripeConnection;
 import grapevine.ordering.connections.StripeConnection;
 import grapevine.ordering.outbox.ActionPerformer;
 import grapevine.ordering.outbox.Task;
+import grapevine.ordering.payments.CheckoutParameters;
 import grapevine.ordering.payments.InMemoryPaymentProvider;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.payments.PaymentMethod;
@@ -17,7 +18,10 @@ import grapevine.ordering.payments.PaymentPerformer;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.Reconciler;
+import grapevine.ordering.payments.RecordProviderStatus;
 import grapevine.ordering.payments.RefreshPayment;
+import grapevine.ordering.payments.Refund;
+import grapevine.ordering.payments.SyncPaymentWithOrder;
 import grapevine.stripe.StripeEvents;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -118,6 +122,26 @@ public final class OnlinePayments {
   public void ask(String orderId) {
     frontEnd.cluster().force(new RefreshPayment(orderId, frontEnd.nowMillis()));
     run();
+  }
+
+  /**
+   * As after a restore, Stripe reports a payment of 5.00 with a refund of 1.00 that nobody knows.
+   */
+  public static void surprise(RunningFrontEnd frontEnd, String orderId) {
+    long now = frontEnd.nowMillis();
+    FakeCluster cluster = frontEnd.cluster();
+    Long before =
+        cluster
+            .states()
+            .newest(state -> state.fact(Payment.key(orderId), Payment.class))
+            .map(Payment::decidedFor)
+            .orElse(null);
+    CheckoutParameters checkout = new CheckoutParameters(orderId, "acct_1", 500, "Vine", "/", 0, 0);
+    cluster.force(new SyncPaymentWithOrder(FakeCluster.RESTAURANT, checkout, before, 0, null, now));
+    List<ProviderStatus.Refunded> lost =
+        List.of(new ProviderStatus.Refunded("auto-1", 100, Refund.State.DONE, now));
+    ProviderStatus taken = ProviderStatus.taken("cs_1", "pi_1", 500, lost, List.of());
+    cluster.force(new RecordProviderStatus(orderId, taken, List.of(), false, now));
   }
 
   public ProviderStatus statement(String orderId) {

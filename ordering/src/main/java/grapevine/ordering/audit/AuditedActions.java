@@ -39,6 +39,7 @@ import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.ordering.payments.MarkRefundRepaid;
+import grapevine.ordering.payments.SettlePayment;
 import grapevine.ordering.tablets.PairTablet;
 import grapevine.ordering.tablets.RemoveTablet;
 import grapevine.ordering.takings.CashUpDay;
@@ -57,6 +58,7 @@ public final class AuditedActions {
       Set.of(
           RefundOrder.class,
           MarkRefundRepaid.class,
+          SettlePayment.class,
           IssueLink.class,
           WithdrawInvitation.class,
           CashUpDay.class,
@@ -273,6 +275,12 @@ public final class AuditedActions {
               .with("before", correct.before())
               .with("payments", correct.payments());
       return Optional.of(correct.tip() == null ? action : action.with("tip", correct.tip()));
+    }
+    if (operation instanceof SettlePayment settle) {
+      return Optional.of(
+          AuditedAction.of(Kind.PAYMENT_SETTLED, null, settle.restaurantId(), orderId)
+              .with("soldPence", settle.outcome().soldPence())
+              .with("pence", settle.outcome().refundPence()));
     }
     if (operation instanceof MarkRefundRepaid mark) {
       return Optional.of(

@@ -21,6 +21,7 @@ public final class Account {
   private boolean hasFixedSequence;
   private long paymentRoundingPence;
   private long refundRoundingPence;
+  private long owedPence;
 
   Account() {}
 
@@ -44,6 +45,14 @@ public final class Account {
     return left.getOrDefault(payment, 0L);
   }
 
+  /**
+   * What the refunds promise, less what has really gone back. It is negative if the provider has
+   * paid out more than they explain.
+   */
+  public long owedPence() {
+    return owedPence;
+  }
+
   /** What is left of all payments but the online one. */
   long leftAtDoorPence() {
     return leftOf(ReportedPaymentMethod.CASH)
@@ -52,7 +61,7 @@ public final class Account {
   }
 
   /** What is sold, without the rounding of cash. */
-  SaleParts sold() {
+  public SaleParts sold() {
     return sold;
   }
 
@@ -117,6 +126,7 @@ public final class Account {
     }
     for (Transfer transfer : entry.transfers()) {
       left.merge(transfer.payment(), transfer.settledPence(), Long::sum);
+      owedPence -= transfer.method() == ReportedPaymentMethod.UNPAID ? transfer.pence() : 0;
       if (entry.kind() == EntryKind.PAYMENT && !payments.remove(transfer.reversed())) {
         payments.add(transfer);
       }

@@ -11,7 +11,7 @@ import java.util.List;
  * @param overpaidPence what staff have to give back, in whole coins if that is cash
  * @param refundablePence what the customer has paid and not got back
  * @param refundingPence what the provider has yet to send back
- * @param owedPence what the restaurant has to repay because refunds have failed
+ * @param owedPence what the restaurant has to repay because refunds were not paid
  * @param ways the payments, the oldest first, with what a refund can return of each
  */
 public record Balance(

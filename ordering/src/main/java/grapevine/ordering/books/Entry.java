@@ -51,7 +51,7 @@ public record Entry(
     transfers = List.copyOf(transfers);
   }
 
-  static Entry moving(Cause cause, EntryKind kind, List<Transfer> transfers) {
+  public static Entry moving(Cause cause, EntryKind kind, List<Transfer> transfers) {
     return new Entry(cause, kind, List.of(), transfers, null);
   }
 

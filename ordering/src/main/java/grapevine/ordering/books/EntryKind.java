@@ -17,8 +17,12 @@ public enum EntryKind {
   REFUND_FAILED,
   /** A failed refund was paid after all. */
   REFUND_REPAID,
-  /** A refund, or a part of it, is neither paid nor owed, so its part of the sale counts again. */
+  /** Only in older books: a refund, or a part of it, is reversed, so its sale counts again. */
   REFUND_CANCELLED,
+  /** The provider has paid out money, and nobody has said yet what it is for. */
+  REFUND_UNEXPLAINED,
+  /** A manager has said what a surprise from the provider means for the sale and the customer. */
+  SETTLEMENT,
   /** The customer's bank has taken money back. */
   DISPUTE,
   DISPUTE_WON,

@@ -2,16 +2,14 @@ package grapevine.ordering.books;
 
 import static grapevine.ordering.books.ReportedPaymentMethod.CASH;
 import static grapevine.ordering.books.ReportedPaymentMethod.ONLINE;
+import static grapevine.ordering.books.ReportedPaymentMethod.UNPAID;
 
 import grapevine.ordering.Money;
 import grapevine.ordering.books.Entry.Cause;
-import grapevine.ordering.books.ReversedRefunds.Replacement;
-import grapevine.ordering.migration.ReleasedPostingRules;
+import grapevine.ordering.migration.ReleasedRefundRules;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  * returns entries changes nothing, so that a forced update can store them before they are posted.
  * Not thread-safe.
  *
- * <p>{@link ReleasedPostingRules} overrides three steps. An edit to any other step also changes the
- * books of released orders.
+ * <p>{@link ReleasedRefundRules} extends it, so an edit also changes the books of released orders.
  */
 public class PostingRules {
   /**
@@ -31,39 +28,27 @@ public class PostingRules {
    * @param portions by line. The delivery fee has one portion
    */
   public record Goods(SaleParts prices, Map<Integer, Integer> portions) {
-    private int portionsOf(int line) {
+    int portionsOf(int line) {
       return portions.getOrDefault(line, 0);
     }
   }
 
-  /** A refund's effect on the sale, and its credit note. */
-  private record Refunded(Credit credit, SaleParts offSale) {}
-
   private final Account account = new Account();
   private final CashRounding cash;
-  private final Map<Integer, Integer> refundedPortions = new TreeMap<>();
-  private final Map<String, Refunded> refunds = new HashMap<>();
-  private final ReversedRefunds reversedRefunds = new ReversedRefunds();
+  protected final Map<Integer, Integer> refundedPortions = new TreeMap<>();
+
   private final boolean netsTax;
   private final Goods placed;
-  private Goods goods;
+  protected Goods goods;
 
   /** The receipt, before any credit note. */
   private SaleParts invoiced;
 
   /** What would be sold without the cancellation; null unless the order is cancelled. */
-  private @Nullable SaleParts cancelled;
+  protected @Nullable SaleParts cancelled;
 
   /** What a cancellation has taken off the receipt, because nobody had paid for it. */
   private SaleParts withdrawn = SaleParts.NONE;
-
-  /**
-   * What reversed refunds could not put back, because those portions were refunded by their line.
-   */
-  private long unrestoredPence;
-
-  /** The overpayments whose refunds were reversed, until other refunds have returned them. */
-  private long knownSurplusPence;
 
   private boolean isOnlineReturned;
 
@@ -113,21 +98,19 @@ public class PostingRules {
    * @param tipPence the tip at the door. Its money stays, so the card is not kept to pay for it
    */
   public long onlineSurplusPence(long tipPence) {
-    long pence = onlinePence();
-    if (!isOnlineReturned && !isCancelled()) {
-      long overpaidPence = -openPence();
-      long byHandPence = Math.max(0, paidAtDoorPence() - tipPence);
-      // The door may have been asked for money because a refund to the card was under way. If that
-      // refund is then reversed, the card has paid it twice.
-      long paidTwicePence = Math.min(overpaidPence, knownSurplusPence);
-      pence = Math.min(pence, Math.max(overpaidPence - byHandPence, paidTwicePence));
-    }
-    return Math.max(0, pence);
+    long byHandPence = Math.max(0, paidAtDoorPence() - tipPence);
+    return onlineShareOf(-openPence() - byHandPence, onlinePence());
+  }
+
+  /** How much of an overpayment goes back from this much of the online payment. */
+  protected final long onlineShareOf(long overpaidPence, long onlinePence) {
+    boolean returnsAll = isOnlineReturned || isCancelled();
+    return Math.max(0, returnsAll ? onlinePence : Math.min(onlinePence, overpaidPence));
   }
 
   /** What people can refund. A hold cannot be, and online refunds beyond the payment lower it. */
   public long refundablePence() {
-    long countedPence = isOnlineRefundable() ? onlinePence() : Math.min(0, onlinePence());
+    long countedPence = isOnlineRefundable() ? leftOnlinePence() : Math.min(0, leftOnlinePence());
     return Math.max(0, account.leftAtDoorPence() + countedPence);
   }
 
@@ -138,7 +121,7 @@ public class PostingRules {
     long atDoorPence = account.leftAtDoorPence();
     for (Transfer payment : account.payments()) {
       ReportedPaymentMethod way = payment.payment();
-      long pence = Math.min(account.leftOf(way), way == ONLINE ? refundablePence() : atDoorPence);
+      long pence = way == ONLINE ? leftOnlinePence() : Math.min(account.leftOf(way), atDoorPence);
       pence = Math.min(pence, refundablePence());
       boolean isListed = ways.stream().anyMatch(it -> it.way() == way);
       if (pence > 0 && !isListed && (way != ONLINE || isOnlineRefundable())) {
@@ -156,11 +139,6 @@ public class PostingRules {
   /** What is left of the price of a line. */
   public long soldPence(int line) {
     return account.sold().ofLine(line).totalPence();
-  }
-
-  /** The price of the portions that were refunded by their line, and are still in the order. */
-  public long refundedPortionsPence() {
-    return goods.prices.totalPence() - unrefunded().totalPence();
   }
 
   /**
@@ -275,141 +253,54 @@ public class PostingRules {
    * @param lines empty for a refund by amount
    */
   public List<Entry> refund(Cause cause, List<Transfer> transfers, List<Credit.Line> lines) {
-    return refund(cause, transfers, lines, false, Replacement.NONE);
-  }
-
-  /**
-   * Posts a refund whose update stores no postings, such as one that the provider has reported.
-   *
-   * @param isAutomatic true if it only returns a surplus, and so leaves the sale alone
-   */
-  public void postRefund(
-      Cause cause, List<Transfer> transfers, List<Credit.Line> lines, boolean isAutomatic) {
-    long pence = -Transfer.sum(transfers);
-    if (isAutomatic) {
-      reversedRefunds.replaceWithAutomatic(pence);
-      post(refund(cause, transfers, lines, true, Replacement.NONE));
-      return;
-    }
-    Replacement replacement = reversedRefunds.replaceWith(refundIdOf(cause), pence);
-    if (cancelled == null) {
-      post(refund(cause, transfers, lines, false, replacement));
-    } else {
-      // The whole sale is off already, so the replacement only lowers what a reopening would sell.
-      cancelled = cancelled.minus(replacement.offSale());
-      post(refund(cause, transfers, lines), replacement.offSale());
-    }
-  }
-
-  /** All of one update is posted. A refund replaces only those that its own update has reversed. */
-  public void endUpdate() {
-    reversedRefunds.endUpdate();
-  }
-
-  private List<Entry> refund(
-      Cause cause,
-      List<Transfer> transfers,
-      List<Credit.Line> lines,
-      boolean isAutomatic,
-      Replacement replacement) {
-    long movedPence = -Transfer.sum(transfers);
-    long pence = movedPence + Transfer.sumOfRounding(transfers);
     // After a switch to the door, the online payment does not count as paid, but can be refunded.
-    long uncountedPence =
-        returnsOnline(transfers) && isOnlineReturned ? Math.max(0, account.leftOf(ONLINE)) : 0;
+    long uncountedPence = uncountedPence(transfers);
     long paymentsPence = paidPence() + uncountedPence;
-
-    // The rest of the refund finds the account as the replacement leaves it.
-    SaleParts sold = account.sold().minus(replacement.offSale());
-    long restOfPaymentsPence = paymentsPence - replacement.pence();
-    long restOfUncountedPence = Math.max(0, uncountedPence - replacement.pence());
-    long duePence = sold.totalPence() - Math.max(0, restOfPaymentsPence - restOfUncountedPence);
-    long surplusPence =
-        returnedFirstPence(restOfPaymentsPence - sold.totalPence(), restOfUncountedPence);
-
-    List<Credit.Line> taken = new ArrayList<>();
-    SaleParts named = SaleParts.NONE;
-    for (Credit.Line asked : lines) {
-      int left = refundablePortions(asked.line());
-      int quantity = Math.min(asked.quantity(), left);
-      if (quantity > 0) {
-        SaleParts line = account.sold().ofLine(asked.line());
-        named = named.plus(line.share(Money.share(line.totalPence(), quantity, left)));
-        taken.add(new Credit.Line(asked.line(), quantity));
-      }
-    }
-
-    long price = taken.isEmpty() ? surplusPence : named.totalPence();
-    // A line's last cents can be due in cash, and be rounded to nothing.
-    boolean isRounded = hasCash(transfers) || !taken.isEmpty();
-    long exact = exactly(pence, isRounded ? price : 0, paymentsPence);
+    SaleParts sold = account.sold();
+    long surplusPence = Math.max(paymentsPence - sold.totalPence(), uncountedPence);
+    List<Credit.Line> taken = refundable(lines);
+    SaleParts named = priceOf(taken);
+    long exact = exactly(transfers, taken, surplusPence, paymentsPence);
     named = named.share(exact);
-    // Stripe can report more than is left of the payments, but only what was paid for comes off.
-    long byAmount =
-        isAutomatic
-            ? 0
-            : Math.min(exact - replacement.pence(), restOfPaymentsPence)
-                - named.totalPence()
-                - surplusPence;
-    SaleParts paidFor = sold.minus(named).minus(unpaid(sold, duePence));
-    SaleParts offSale = replacement.offSale().plus(named).plus(paidFor.share(byAmount));
-    Credit credit =
-        credit(movedPence, taken, offSale.plus(repaying(exact - offSale.totalPence())), null);
-    List<Sale> sales = account.sold().postings(offSale.negated());
-    return List.of(
-        new Entry(cause, EntryKind.REFUND, sales, transfers, credit),
-        Entry.rounding(cause, exact - movedPence));
+    SaleParts paidFor = sold.minus(named).minus(unpaid(sold, openPence()));
+    long byAmount = Math.min(exact, paymentsPence) - named.totalPence() - surplusPence;
+    return refunding(cause, transfers, taken, named.plus(paidFor.share(byAmount)), exact);
+  }
+
+  /** An automatic refund only returns a surplus, and so leaves the sale alone. */
+  public List<Entry> automaticRefund(Cause cause, List<Transfer> transfers) {
+    long paymentsPence = paidPence() + uncountedPence(transfers);
+    long exact = exactly(transfers, List.of(), 0, paymentsPence);
+    return refunding(cause, transfers, List.of(), SaleParts.NONE, exact);
   }
 
   /**
-   * What a refund returns before it takes anything off the sale.
+   * Records only that money has moved otherwise than the refunds say. The difference is owed, so
+   * neither the sale nor what is due changes.
    *
-   * @param overpaidPence negative if something is due
-   * @param uncountedPence what is left of the online payment after a switch to the door
+   * @param pence what the provider has paid less than was expected; negative if it has paid more
    */
-  protected long returnedFirstPence(long overpaidPence, long uncountedPence) {
-    return Math.max(overpaidPence, uncountedPence);
+  public void differ(Cause cause, long pence) {
+    EntryKind kind = pence > 0 ? EntryKind.REFUND_FAILED : EntryKind.REFUND_UNEXPLAINED;
+    move(cause, kind, ONLINE, UNPAID, pence);
   }
 
-  /**
-   * Posts what the provider or a person has done with a refund since. If its amount has changed, it
-   * is reversed and made again.
-   *
-   * @param before the newest transfer of the refund
-   */
-  public void follow(Cause cause, Transfer before, Transfer now, boolean isAutomatic) {
-    List<Transfer> transfers = List.of(before.reversed(), now);
-    boolean isOwed = now.method() == ReportedPaymentMethod.UNPAID;
-    if (Transfer.sum(transfers) == 0) {
-      EntryKind kind = isOwed ? EntryKind.REFUND_FAILED : EntryKind.REFUND_REPAID;
-      account.add(Entry.moving(cause, kind, transfers));
-      return;
-    }
-    Cause last = before.pence() != 0 && now.pence() != 0 ? cause.and("again") : cause;
-    if (before.pence() != 0) {
-      reverseChangedRefund(cause, before.reversed(), isOwed);
-    }
-    if (now.pence() != 0) {
-      repostChangedRefund(last, before, now, isAutomatic);
-    }
-    creditMovedRefunds(last, EntryKind.REFUND_CANCELLED);
+  /** Staff have paid what was owed for a failed refund. */
+  public void repay(Cause cause, ReportedPaymentMethod method, long pence) {
+    move(cause, EntryKind.REFUND_REPAID, UNPAID, method, pence);
   }
 
-  /** Reverses a refund whose amount has changed, and lets the same update's refunds replace it. */
-  protected void reverseChangedRefund(Cause cause, Transfer reversal, boolean isOwed) {
-    long withinPaymentsPence = reversal.pence() - beyondPaymentsPence();
-    long restoredSalePence = Math.min(withinPaymentsPence, offSalePence(cause));
-    SaleParts restored = reverse(cause, reversal, restoredSalePence, isOwed);
-    reversedRefunds.add(refundIdOf(cause), Math.max(0, withinPaymentsPence), restored);
-  }
-
-  /**
-   * Posts the new amount of a refund. It keeps its purpose by replacing its own reversal, so it
-   * does not matter here whether it was automatic.
-   */
-  protected void repostChangedRefund(
-      Cause cause, Transfer before, Transfer now, boolean isAutomatic) {
-    postRefund(cause, List.of(now), List.of(), false);
+  /** A refund goes back by another method than was posted. */
+  private void move(
+      Cause cause,
+      EntryKind kind,
+      ReportedPaymentMethod from,
+      ReportedPaymentMethod to,
+      long pence) {
+    Transfer before = Transfer.returning(ONLINE, from, pence);
+    account.add(
+        Entry.moving(
+            cause, kind, List.of(before.reversed(), Transfer.returning(ONLINE, to, pence))));
   }
 
   /**
@@ -422,102 +313,81 @@ public class PostingRules {
 
   /** Posts entries that these rules have made for the account as it is now. */
   public void post(List<Entry> entries) {
-    post(entries, SaleParts.NONE);
-  }
-
-  /**
-   * @param offCancelledSale what a refund takes off a cancelled sale, which has no posting
-   */
-  private void post(List<Entry> entries, SaleParts offCancelledSale) {
     for (Entry entry : entries) {
       account.add(entry);
       Credit credit = entry.credit();
       if (credit != null) {
-        SaleParts offSale = SaleParts.of(entry.sales()).negated().plus(offCancelledSale);
-        // A refund that takes less off the sale than it returns has paid that money back again.
-        long surplusPence = credit.pence() - offSale.totalPence();
-        unrestoredPence = Math.max(0, unrestoredPence - Math.max(0, surplusPence));
-        knownSurplusPence = Math.max(0, knownSurplusPence - Math.max(0, surplusPence));
-        credit
-            .lines()
-            .forEach(it -> refundedPortions.merge(it.line(), it.quantity(), Integer::sum));
-        refunds.put(refundIdOf(entry.cause()), new Refunded(credit, offSale));
+        countPortions(refundedPortions, credit.lines(), credit.reverses() == null ? 1 : -1);
       }
     }
   }
 
   /**
-   * Posts the reversal of a refund, and returns what that has added to the sale.
-   *
-   * @param restoredSalePence how much to put back of what the refund took off the sale
-   * @param keepsLinesFree true if what other refunds took off this one's lines stays off. That is
-   *     for a failed refund, whose money the customer is still to get
+   * @param sign 1 if these portions are refunded, and -1 if they are sold again
    */
-  protected final SaleParts reverse(
-      Cause cause, Transfer transfer, long restoredSalePence, boolean keepsLinesFree) {
-    Refunded refund = refundOf(cause);
-    long pence = transfer.pence();
-    List<Credit.Line> lines = refund.credit.lines();
-    knownSurplusPence += Math.max(0, pence - beyondPaymentsPence() - refund.offSale.totalPence());
-    SaleParts back = refund.offSale.share(restoredSalePence);
-    SaleParts repaid = SaleParts.of(refund.credit.sales()).minus(refund.offSale.byRate());
-    lines.forEach(
-        it ->
-            refundedPortions.computeIfPresent(
-                it.line(), (line, count) -> Math.max(0, count - it.quantity())));
-
-    SaleParts sold = standing().plus(back);
-    // While these portions were refunded, the reversal of another refund could not restore them.
-    boolean restoresLines = !lines.isEmpty() && !keepsLinesFree;
-    long soldPence =
-        restoresLines
-            ? Math.max(sold.totalPence() + unrestoredPence, paidPence() + pence)
-            : Math.max(0, sold.totalPence());
-    SaleParts restored = sold.within(unrefunded(), soldPence);
-    long blockedPence = sold.within(goods.prices, soldPence).totalPence() - restored.totalPence();
-    // What a removal or a refund by line has taken over since was an overpayment too.
-    knownSurplusPence += Math.max(0, sold.totalPence() - restored.totalPence());
-    unrestoredPence = blockedPence + (restoresLines ? 0 : unrestoredPence);
-    Credit credit =
-        credit(-pence, lines, back.byRate().plus(repaid).negated(), refund.credit.number());
-    SaleParts added = restored.minus(standing());
-    List<Sale> sales = account.sold().postings(restate(restored));
-    account.add(new Entry(cause, EntryKind.REFUND_CANCELLED, sales, List.of(transfer), credit));
-    return added;
-  }
-
-  /** What the refund that this cause names has taken off the sale. */
-  protected final long offSalePence(Cause cause) {
-    return refundOf(cause).offSale.totalPence();
+  protected static void countPortions(
+      Map<Integer, Integer> refunded, List<Credit.Line> lines, int sign) {
+    for (Credit.Line line : lines) {
+      int count = refunded.getOrDefault(line.line(), 0) + sign * line.quantity();
+      refunded.put(line.line(), Math.max(0, count));
+    }
   }
 
   /**
-   * What has gone back beyond the payments. It has neither lowered the sale nor returned a surplus.
+   * @param exactPence what the transfers are worth before cash is rounded
    */
-  protected final long beyondPaymentsPence() {
-    return Math.max(0, -paidPence());
+  protected final List<Entry> refunding(
+      Cause cause,
+      List<Transfer> transfers,
+      List<Credit.Line> lines,
+      SaleParts offSale,
+      long exactPence) {
+    long movedPence = -Transfer.sum(transfers);
+    Credit credit = credit(movedPence, lines, credited(offSale, exactPence), null);
+    List<Sale> sales = account.sold().postings(offSale.negated());
+    return List.of(
+        new Entry(cause, EntryKind.REFUND, sales, transfers, credit),
+        Entry.rounding(cause, exactPence - movedPence));
   }
 
-  private Refunded refundOf(Cause cause) {
-    return Objects.requireNonNull(refunds.get(refundIdOf(cause)));
+  /** As many of these portions as are not refunded yet. */
+  protected final List<Credit.Line> refundable(List<Credit.Line> lines) {
+    return lines.stream()
+        .map(
+            it ->
+                new Credit.Line(it.line(), Math.min(it.quantity(), refundablePortions(it.line()))))
+        .filter(it -> it.quantity() > 0)
+        .toList();
   }
 
-  private static String refundIdOf(Cause cause) {
-    return Objects.requireNonNull(cause.refundId());
+  /** What is left of the price of these portions. */
+  protected final SaleParts priceOf(List<Credit.Line> lines) {
+    SaleParts price = SaleParts.NONE;
+    for (Credit.Line taken : lines) {
+      SaleParts line = account.sold().ofLine(taken.line());
+      int portions = refundablePortions(taken.line());
+      price = price.plus(line.share(Money.share(line.totalPence(), taken.quantity(), portions)));
+    }
+    return price;
   }
 
   /**
    * What a refund is worth before cash is rounded.
    *
-   * @param cashPricePence what the refund is meant to be, if it can be rounded; else 0
+   * @param surplusPence what a refund by amount returns first
    * @param paidPence what all that is left of the payments is worth
    */
-  private long exactly(long pence, long cashPricePence, long paidPence) {
+  protected final long exactly(
+      List<Transfer> transfers, List<Credit.Line> lines, long surplusPence, long paidPence) {
+    long pence = Transfer.sumOfRounding(transfers) - Transfer.sum(transfers);
     long roundingPence = account.roundingPence();
     if (roundingPence != 0 && pence >= paidPence + Math.min(0, roundingPence)) {
       return Math.max(paidPence, pence - roundingPence);
     }
-    return cashPricePence > 0 ? pence - cash.between(pence, cashPricePence) : pence;
+    long cashSurplusPence = hasCash(transfers) ? surplusPence : 0;
+    // A line's last cents can be due in cash, and be rounded to nothing.
+    long pricePence = lines.isEmpty() ? cashSurplusPence : priceOf(lines).totalPence();
+    return pricePence > 0 ? pence - cash.between(pence, pricePence) : pence;
   }
 
   /** The part of the receipt that is no longer sold, and has no credit note yet. */
@@ -525,24 +395,28 @@ public class PostingRules {
     return invoiced.minus(withdrawn).minus(account.sold()).byRate().minus(account.credited());
   }
 
-  /** What a credit note for this much takes off the receipt. It also moves earlier refunds. */
-  private SaleParts repaying(long pence) {
+  /**
+   * What a credit note for this much takes off the receipt: first what it takes off the sale. It
+   * also moves earlier refunds.
+   */
+  SaleParts credited(SaleParts offSale, long pence) {
     SaleParts uncredited = uncredited();
     SaleParts moved = uncredited.minus(uncredited.positive());
-    return moved.plus(uncredited.share(pence - moved.totalPence()));
+    return offSale.plus(
+        moved.plus(uncredited.share(pence - offSale.totalPence() - moved.totalPence())));
   }
 
   /** If earlier refunds cover a removal, no refund follows whose credit note could say so. */
-  private void creditMovedRefunds(Cause cause, EntryKind kind) {
+  protected final void creditMovedRefunds(Cause cause, EntryKind kind) {
     if (account.creditNotes() > 0 && openPence() >= 0 && !isCancelled()) {
-      Credit credit = credit(0, List.of(), repaying(0), null);
+      Credit credit = credit(0, List.of(), credited(SaleParts.NONE, 0), null);
       if (!credit.sales().isEmpty()) {
         account.add(new Entry(cause, kind, List.of(), List.of(), credit));
       }
     }
   }
 
-  private Credit credit(
+  protected final Credit credit(
       long pence, List<Credit.Line> lines, SaleParts credited, @Nullable Integer reverses) {
     SaleParts receipt = invoiced.minus(withdrawn).byRate().minus(account.credited());
     List<Sale> sales = negated(receipt.postings(credited.byRate().negated()));
@@ -550,9 +424,13 @@ public class PostingRules {
   }
 
   /** What is ordered, and was not refunded by its line. The sale is never more than that. */
-  private SaleParts unrefunded() {
+  protected final SaleParts unrefunded() {
+    return goodsWithout(refundedPortions);
+  }
+
+  SaleParts goodsWithout(Map<Integer, Integer> portionsByLine) {
     SaleParts left = goods.prices;
-    for (Map.Entry<Integer, Integer> refunded : refundedPortions.entrySet()) {
+    for (Map.Entry<Integer, Integer> refunded : portionsByLine.entrySet()) {
       SaleParts line = goods.prices.ofLine(refunded.getKey());
       int portions = goods.portionsOf(refunded.getKey());
       left = left.minus(line.share(Money.share(line.totalPence(), refunded.getValue(), portions)));
@@ -561,7 +439,7 @@ public class PostingRules {
   }
 
   /** The added dishes of a sale, as far as they are still due. */
-  private SaleParts unpaid(SaleParts sold, long duePence) {
+  protected final SaleParts unpaid(SaleParts sold, long duePence) {
     return added(sold).share(duePence);
   }
 
@@ -569,23 +447,42 @@ public class PostingRules {
     return parts.only(part -> part.line() != null && !placed.portions.containsKey(part.line()));
   }
 
-  private long paidPence() {
+  protected final long paidPence() {
+    return paidPence(0);
+  }
+
+  /**
+   * @param morePence is added to what is left of the online payment
+   */
+  long paidPence(long morePence) {
     // After a switch to the door, only what Stripe has refunded beyond the charge counts. A hold is
     // left out then, because counting it would change the receipts of released orders.
     return paidAtDoorPence()
-        + (isOnlineReturned ? Math.min(0, account.leftOf(ONLINE)) : onlinePence());
+        + (isOnlineReturned
+            ? Math.min(0, account.leftOf(ONLINE) + morePence)
+            : onlinePence() + morePence);
+  }
+
+  protected final long uncountedPence(List<Transfer> transfers) {
+    boolean returnsOnline = transfers.stream().anyMatch(it -> it.payment() == ONLINE);
+    return returnsOnline && isOnlineReturned ? Math.max(0, account.leftOf(ONLINE)) : 0;
+  }
+
+  /** Money that has gone back without a reason cannot be refunded again. */
+  private long leftOnlinePence() {
+    return onlinePence() + Math.min(0, account.owedPence());
   }
 
   private boolean isOnlineRefundable() {
     return !isOnlineReturned && heldPence == 0;
   }
 
-  private SaleParts standing() {
+  protected final SaleParts standing() {
     return cancelled == null ? account.sold() : cancelled;
   }
 
   /** Returns the change to post, which is none while the order is cancelled. */
-  private SaleParts restate(SaleParts sold) {
+  protected final SaleParts restate(SaleParts sold) {
     if (cancelled == null) {
       return sold.minus(account.sold());
     }
@@ -593,12 +490,12 @@ public class PostingRules {
     return SaleParts.NONE;
   }
 
-  private Entry selling(Cause cause, EntryKind kind, SaleParts change) {
-    return new Entry(cause, kind, account.sold().postings(change), List.of(), null);
+  protected final void add(Entry entry) {
+    account.add(entry);
   }
 
-  private static boolean returnsOnline(List<Transfer> transfers) {
-    return transfers.stream().anyMatch(it -> it.payment() == ONLINE);
+  private Entry selling(Cause cause, EntryKind kind, SaleParts change) {
+    return new Entry(cause, kind, account.sold().postings(change), List.of(), null);
   }
 
   private static boolean hasCash(List<Transfer> transfers) {

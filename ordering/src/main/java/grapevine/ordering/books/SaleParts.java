@@ -24,7 +24,7 @@ public record SaleParts(Map<Part, Long> pence) {
   /** The line of the delivery fee. */
   public static final int DELIVERY_FEE = -1;
 
-  static final SaleParts NONE = new SaleParts(Map.of());
+  public static final SaleParts NONE = new SaleParts(Map.of());
 
   /**
    * @param line counts the order's lines as they were posted; null for the service fee and the tip
@@ -68,7 +68,7 @@ public record SaleParts(Map<Part, Long> pence) {
     return only(part -> part.tax == null).totalPence();
   }
 
-  SaleParts plus(SaleParts other) {
+  public SaleParts plus(SaleParts other) {
     if (pence.isEmpty() || other.pence.isEmpty()) {
       return pence.isEmpty() ? other : this;
     }
@@ -77,11 +77,11 @@ public record SaleParts(Map<Part, Long> pence) {
     return new SaleParts(sum);
   }
 
-  SaleParts minus(SaleParts other) {
+  public SaleParts minus(SaleParts other) {
     return other.pence.isEmpty() ? this : plus(other.negated());
   }
 
-  SaleParts negated() {
+  public SaleParts negated() {
     return map((part, amount) -> -amount);
   }
 
@@ -154,7 +154,7 @@ public record SaleParts(Map<Part, Long> pence) {
   }
 
   /** The same with one part for each rate. */
-  SaleParts byRate() {
+  public SaleParts byRate() {
     Map<Part, Long> sums = new LinkedHashMap<>();
     pence.forEach((part, amount) -> sums.merge(part.withoutLine(), amount, Long::sum));
     return new SaleParts(sums);
@@ -164,7 +164,7 @@ public record SaleParts(Map<Part, Long> pence) {
    * An amount shared over the positive parts by their size, or all of these if it is larger. The
    * amount is first shared between the rates, so that many small parts cannot skew a rate's share.
    */
-  SaleParts share(long wantedPence) {
+  public SaleParts share(long wantedPence) {
     if (wantedPence <= 0) {
       return NONE;
     }
@@ -191,7 +191,7 @@ public record SaleParts(Map<Part, Long> pence) {
   }
 
   /** The parts closest to these that exceed no limit, and have this total if the limits allow. */
-  SaleParts within(SaleParts limits, long totalPence) {
+  public SaleParts within(SaleParts limits, long totalPence) {
     if (totalPence >= limits.totalPence()) {
       return limits;
     }
@@ -207,7 +207,7 @@ public record SaleParts(Map<Part, Long> pence) {
    * of its rate, or its added taxes, so no series of them can leave a penny of tax behind, or take
    * back one too many.
    */
-  List<Sale> postings(SaleParts change) {
+  public List<Sale> postings(SaleParts change) {
     Map<@Nullable TaxRate, Long> ofRates = new HashMap<>();
     pence.forEach((part, amount) -> ofRates.merge(part.rate, amount, Long::sum));
     List<Sale> sales = new ArrayList<>();

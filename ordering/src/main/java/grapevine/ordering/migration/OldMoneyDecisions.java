@@ -5,6 +5,7 @@ import static grapevine.common.migration.ReleasedLevel.LEVEL_7;
 import static grapevine.common.migration.ReleasedLevel.LEVEL_8;
 import static grapevine.common.migration.ReleasedLevel.LEVEL_9;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.payments.Refund;
 import org.jspecify.annotations.NullMarked;
@@ -34,6 +35,11 @@ public final class OldMoneyDecisions {
   /** If not, the journal has the changes of one update in the sequence of their refunds. */
   public static boolean journalsReducedRefundsFirst(ForcedState state) {
     return LEVEL_8.isReachedAt(state.level());
+  }
+
+  /** If not, the rules infer what each report of the provider means for the sale. */
+  public static boolean leavesSurprisesToPeople(int level) {
+    return level >= FeatureLevel.SURPRISES;
   }
 
   /** If not, a failed refund stays owed in full, whatever is refunded afterwards. */

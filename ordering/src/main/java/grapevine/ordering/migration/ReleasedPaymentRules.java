@@ -13,6 +13,7 @@ import grapevine.ordering.payments.Payment;
 import grapevine.ordering.payments.PaymentIssue;
 import grapevine.ordering.payments.PaymentRules;
 import grapevine.ordering.payments.ProviderStatus;
+import grapevine.ordering.payments.RecordProviderStatus;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.payments.RefundedLine;
 import grapevine.ordering.payments.SyncPaymentWithOrder;
@@ -21,11 +22,10 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The rules that Grapevine 0.7.0 and earlier have for captures and refunds, which decide from a
- * stored amount due. They apply to payment records that were opened below feature level 12, and to
- * refunds without postings. A replay decides their updates again, so these rules must not change.
- * Nor may what they share with today's: {@code ProviderReport}, {@code FailedRefunds} and the
- * reasons of automatic refunds.
+ * How earlier releases decide the forced updates of a payment record. Below feature level 13, they
+ * infer what each report of the provider means. A record that was opened below level 12 also
+ * decides its capture and its automatic refunds from a stored amount due. A replay decides these
+ * updates again, so the rules must not change. Nor may the reasons of automatic refunds.
  */
 @NullMarked
 public record ReleasedPaymentRules(ForcedState state) {
@@ -34,7 +34,10 @@ public record ReleasedPaymentRules(ForcedState state) {
     String orderId = order.checkout().orderId();
     SyncPaymentWithOrder.AccountState account = order.account();
     long surplusPence = account == null ? 0 : account.surplusPence();
-    if (!rules().hasFollowed(orderId, order.before(), false)
+    Optional<Payment> known = rules().find(orderId);
+    // Another member may have opened the record with the account rule meanwhile.
+    if (known.filter(it -> it.checkout() != null && it.followsAccount()).isPresent()
+        || !known.map(Payment::decidedFor).equals(Optional.ofNullable(order.before()))
         || (surplusPence > 0 && !MoneyJournal.hasVersion(account.version(), orderId, state))) {
       return ForcedResult.SUPERSEDED;
     }
@@ -45,21 +48,59 @@ public record ReleasedPaymentRules(ForcedState state) {
       long mostPence = surplusPence > 0 ? payment.coveredPence() - surplusPence : Long.MAX_VALUE;
       decision = decide(payment, Math.min(order.duePence(), mostPence));
     }
-    Payment decided = rules().limitingDebts(payment.decided(decision, order.orderState()));
+    Payment decided = limitingDebts(payment.decided(decision, order.orderState(), null, null));
     rules()
         .keepAndAct(
             refundingSurplus(decided, surplusPence, order.atMillis()),
-            new MoneyJournal.Cause(order.atMillis(), account == null ? null : account.seen()));
+            new MoneyJournal.Cause(order.atMillis(), account == null ? null : account.seen()),
+            List.of());
     return ForcedResult.DONE;
   }
 
-  /**
-   * The record with the automatic refund that a provider's report causes.
-   *
-   * @param reported the record with the facts of that report
-   */
-  public Payment afterReport(Payment before, Payment reported, long atMillis) {
-    return refundingSurplus(reported, unreplacedPence(before, reported), atMillis);
+  /** Records what the provider has reported. */
+  public ForcedResult note(Payment before, RecordProviderStatus note) {
+    ReleasedProviderReport report = new ReleasedProviderReport(note, state);
+    Payment told = limitingDebts(report.appliedTo(before));
+    Payment after =
+        told.hasAccountRule()
+            ? told
+            : refundingSurplus(told, unreplacedPence(before, told), note.atMillis());
+    MoneyJournal.Cause cause = new MoneyJournal.Cause(note.atMillis(), note.seen());
+    if (after.hasAccountRule()
+        && after.stage() == ProviderStatus.Stage.RELEASED
+        && before.coveredPence() > 0) {
+      // What was posted until now has counted on the hold, and must not change.
+      MoneyJournal.addEndOfHold(note.orderId(), before.coveredPence(), note.seen(), state);
+    }
+    // An attempt makes no refund while the payment record lacks one, so what still is wanted needs
+    // another try.
+    boolean hasWaited =
+        note.statement() != null
+            && !report.lackingIn(before, note.statement()).isEmpty()
+            && after.refundedPence(refund -> refund.state() == Refund.State.WANTED) > 0;
+    if (hasWaited || !after.equals(told)) {
+      rules().keepAndAct(after, cause, List.of());
+    } else if (!after.equals(before)) {
+      rules().keep(after, cause, List.of());
+    }
+    return ForcedResult.DONE;
+  }
+
+  /** Records that staff have repaid this failed refund. */
+  public ForcedResult repaid(Payment payment, Refund owed, MoneyJournal.Cause cause) {
+    List<Refund> refunds =
+        payment.refunds().stream()
+            .map(it -> it.equals(owed) ? owed.in(Refund.State.BY_HAND) : it)
+            .toList();
+    rules().keep(limitingDebts(payment.with(refunds)), cause, List.of());
+    return ForcedResult.DONE;
+  }
+
+  private Payment limitingDebts(Payment payment) {
+    if (payment.refunds().isEmpty() || !OldMoneyDecisions.limitsDebts(state)) {
+      return payment;
+    }
+    return FailedRefunds.limit(payment, MoneyJournal.in(state, payment.orderId()));
   }
 
   /**
@@ -77,6 +118,9 @@ public record ReleasedPaymentRules(ForcedState state) {
       long atDoorPence,
       List<RefundedLine> lines) {
     Payment payment = rules().find(orderId).orElse(Payment.of(orderId, restaurantId, null));
+    if (payment.surprises() != null) {
+      return ForcedResult.SUPERSEDED;
+    }
     Refundable left = refundable(payment, atDoorPence);
     if (payment.refunds().size() >= PaymentRules.REFUNDS_MAX || wanted.pence() > left.pence) {
       return new ForcedResult.RefundTooLarge(

@@ -90,7 +90,8 @@ public record ReleasedPaymentSync(OrderAccount order) {
    * the door pays for a tip.
    */
   private long onlineSurplusPence() {
-    long refundedPence = order.rules().refundedPortionsPence();
+    long refundedPence =
+        order.rules() instanceof ReleasedRefundRules old ? old.refundedPortionsPence() : 0;
     long worthPence = order.contents().totalPence() - keptAtDoorPence() - refundedPence;
     return refundedPence == 0 && keptAtDoorPence() == 0
         ? 0

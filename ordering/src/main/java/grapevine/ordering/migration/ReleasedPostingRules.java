@@ -2,19 +2,17 @@ package grapevine.ordering.migration;
 
 import grapevine.ordering.books.CashRounding;
 import grapevine.ordering.books.Entry.Cause;
-import grapevine.ordering.books.PostingRules;
 import grapevine.ordering.books.Transfer;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The postings of an order whose payment record was opened below feature level 12. They differ only
- * for the refunds of an online payment. "Orders and books" in docs/operations/old-releases.md lists
- * their faults, which stay because a fix would rewrite released books.
+ * {@link ReleasedRefundRules} for a payment record that was opened below feature level 12. These
+ * rules must not change either.
  */
 @NullMarked
-public final class ReleasedPostingRules extends PostingRules {
-  public ReleasedPostingRules(
+final class ReleasedPostingRules extends ReleasedRefundRules {
+  ReleasedPostingRules(
       Cause cause, Goods placed, CashRounding cash, long heldPence, boolean netsTax) {
     super(cause, placed, cash, heldPence, netsTax);
   }

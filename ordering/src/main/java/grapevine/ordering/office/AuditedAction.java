@@ -28,6 +28,7 @@ public record AuditedAction(
     APPROVAL_WITHDRAWN,
     REFUND,
     REFUND_REPAID,
+    PAYMENT_SETTLED,
     DAY_CASHED_UP,
     ORDER_CANCELLED,
     ORDER_SHORTENED,
@@ -109,6 +110,9 @@ public record AuditedAction(
 
     /** The first feature level at which all processes know the kind. */
     public int level() {
+      if (this == PAYMENT_SETTLED) {
+        return FeatureLevel.SURPRISES;
+      }
       if (isWrittenByContract()) {
         return FeatureLevel.DECLARED_AUDIT;
       }

@@ -12,10 +12,12 @@ import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.books.Sale;
 import grapevine.ordering.books.Transfer;
 import grapevine.ordering.migration.OldBooks;
+import grapevine.ordering.migration.ReleasedJournal;
 import grapevine.ordering.migration.ReleasedOrders;
-import grapevine.ordering.migration.ReleasedPostingRules;
+import grapevine.ordering.migration.ReleasedRefundRules;
 import grapevine.ordering.payments.IssueCreditNotes;
 import grapevine.ordering.payments.MoneyJournal;
+import grapevine.ordering.payments.Payment;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.payments.RefundedLine;
@@ -126,7 +128,6 @@ public final class OrderAccount {
       post(step);
       // Between the items of one report, an order can look paid although it is not.
       if (!continuesInNextStep(step)) {
-        rules.endUpdate();
         issueReceipt();
       }
     }
@@ -446,14 +447,12 @@ public final class OrderAccount {
     return MoneyJournal.seen(events);
   }
 
-  /** Chooses the rules by the payment record. Without a record, both post the same. */
   private PostingRules openAccount(long heldPence) {
     Cause cause = Cause.undated(EntryIds.SALE);
     PostingRules.Goods goods = numbers.goodsOf(contents);
     boolean netsTax = OldBooks.netsAddedTax(placed);
-    return paying.hasAccountRule()
-        ? new PostingRules(cause, goods, placed.cashRounding(), heldPence, netsTax)
-        : new ReleasedPostingRules(cause, goods, placed.cashRounding(), heldPence, netsTax);
+    return ReleasedRefundRules.open(
+        paying.book(), journal, cause, goods, placed.cashRounding(), heldPence, netsTax);
   }
 
   private boolean continuesInNextStep(PostingSequence.Step step) {
@@ -662,8 +661,14 @@ public final class OrderAccount {
       rules.post(refund.postings().entries());
       List<Transfer> parts = refund.postings().transfers();
       IntStream.range(0, parts.size()).forEach(i -> refunds.put(refund.idOfPart(i), parts.get(i)));
+    } else if (rules instanceof ReleasedRefundRules old && ReleasedJournal.isReleased(item)) {
+      refunds.put(
+          item.id(), old.postItem(cause, item, linesOf(item.lines()), refunds.get(item.id())));
     } else if (item.isRefund()) {
       postRefund(cause, item);
+    } else if (item.kind() == MoneyJournal.Kind.SETTLED) {
+      rules.post(item.entries());
+      refunds.put(item.id(), transferOf(item));
     } else if (item.kind() == MoneyJournal.Kind.DISPUTED) {
       rules.dispute(cause, disputedPence - item.pence());
       disputedPence = item.pence();
@@ -677,28 +682,41 @@ public final class OrderAccount {
     }
   }
 
-  /** What the provider has reported, a repayment, or a person's refund without postings. */
+  /** An automatic refund, what the provider has reported, or a repayment. */
   private void postRefund(Cause cause, MoneyJournal.Item item) {
-    ReportedPaymentMethod method =
-        switch (item.kind()) {
-          case REFUND_FAILED -> ReportedPaymentMethod.UNPAID;
-          case REFUND_BY_HAND -> PaymentPart.wayOf(item.method());
-          default -> ReportedPaymentMethod.ONLINE;
-        };
-    Transfer now = Transfer.returning(ReportedPaymentMethod.ONLINE, method, item.pence());
-    Transfer before = refunds.get(item.id());
-    if (before == null) {
-      List<Transfer> transfers =
-          ReleasedOrders.isByHand(item)
-              ? ReleasedOrders.refundByHand(account(), item.pence())
-              : List.of(now);
-      rules.postRefund(cause, transfers, linesOf(item.lines()), item.isAutomaticRefund());
-      refunds.put(item.id(), transfers.get(0));
-    } else if (before.method() == ReportedPaymentMethod.ONLINE
-        || before.method() == ReportedPaymentMethod.UNPAID) {
-      rules.follow(cause, before, now, item.isAutomaticRefund());
-      refunds.put(item.id(), now);
+    Transfer transfer = transferOf(item);
+    refunds.put(item.id(), transfer);
+    if (item.kind() == MoneyJournal.Kind.DIFFERED) {
+      rules.differ(cause, item.pence());
+    } else if (item.kind() == MoneyJournal.Kind.REPAID) {
+      rules.repay(cause, transfer.method(), item.pence());
+    } else if (item.isAutomaticRefund()) {
+      rules.post(rules.automaticRefund(cause, List.of(transfer)));
+    } else {
+      rules.post(rules.refund(cause, List.of(transfer), List.of()));
     }
+  }
+
+  private static Transfer transferOf(MoneyJournal.Item item) {
+    boolean namesMethod =
+        item.kind() == MoneyJournal.Kind.REPAID || item.kind() == MoneyJournal.Kind.SETTLED;
+    ReportedPaymentMethod online = ReportedPaymentMethod.ONLINE;
+    return Transfer.returning(
+        online, namesMethod ? PaymentPart.wayOf(item.method()) : online, item.pence());
+  }
+
+  /**
+   * As {@link Payment#coveredPence}. After a surprise, other refunds may have taken the place of
+   * the automatic ones, so it is no more than the account needs of the card.
+   */
+  long coveredOnlinePence() {
+    Payment payment = paying.book();
+    if (payment.surprises() == null || payment.surprises().equals(Payment.Surprises.NONE)) {
+      return payment.coveredPence();
+    }
+    long neededPence =
+        contents.totalPence() - collectedExactlyPence() - Math.max(0, rules.openPence());
+    return rules.isCancelled() ? 0 : Math.max(0, Math.min(payment.coveredPence(), neededPence));
   }
 
   /** The payments at the door before cash is rounded. */

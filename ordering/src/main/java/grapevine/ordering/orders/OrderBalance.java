@@ -31,7 +31,7 @@ record OrderBalance(OrderAccount order, PostingRules rules) {
         rules.refundablePence(),
         sum(refunds, Refund.State.DONE) + sum(refunds, Refund.State.BY_HAND),
         sum(refunds, Refund.State.WANTED) + sum(refunds, Refund.State.PENDING),
-        sum(refunds, Refund.State.FAILED),
+        Math.max(0, rules.account().owedPence()),
         ways);
   }
 
@@ -68,7 +68,7 @@ record OrderBalance(OrderAccount order, PostingRules rules) {
 
   /** What staff have to give back. */
   private long overpaidPence() {
-    return order.paying().hasAccountRule()
+    return order.paying().followsAccount()
         ? -rules.openPence() - new PaymentSync(order).overpaidOnlinePence()
         : new ReleasedPaymentSync(order).overpaidPence();
   }

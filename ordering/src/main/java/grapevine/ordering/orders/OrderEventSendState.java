@@ -129,6 +129,6 @@ public record OrderEventSendState(
   private static boolean isMadeWithoutRow(Refund refund) {
     boolean isMade =
         refund.state() != Refund.State.WANTED && refund.state() != Refund.State.STOPPED;
-    return isMade && (refund.isAutomatic() || refund.reason() == null);
+    return isMade && refund.lacksEvent();
   }
 }

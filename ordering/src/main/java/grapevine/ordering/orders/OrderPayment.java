@@ -31,6 +31,7 @@ import java.util.Optional;
  * @param cashStepPence as in {@link OrderBillingTerms}; null unless the method is cash
  * @param door null if it would be empty
  * @param chargedAtOnce as in {@link ProviderStatus}
+ * @param unsettled true if a surprise from the provider waits for a manager; else null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OrderPayment(
@@ -47,11 +48,12 @@ public record OrderPayment(
     Long collectedPence,
     Integer cashStepPence,
     Door door,
-    Boolean chargedAtOnce) {
+    Boolean chargedAtOnce,
+    Boolean unsettled) {
   /** Paid at the door, in a way that nobody has stated. */
   static final OrderPayment AT_DOOR =
       new OrderPayment(
-          null, null, 0, 0, null, null, null, List.of(), null, null, null, null, null, null);
+          null, null, 0, 0, null, null, null, List.of(), null, null, null, null, null, null, null);
 
   /**
    * What is known about paying at the door or the counter, whatever method the order names.
@@ -117,7 +119,7 @@ public record OrderPayment(
     ProviderStatus said = paymentRecord == null ? null : paymentRecord.statement();
     boolean isWaiting = account.status() == OrderStatus.AWAITING_PAYMENT;
     long onlinePence =
-        paymentRecord != null && paying.isOnlineCounted() ? paymentRecord.coveredPence() : 0;
+        paymentRecord != null && paying.isOnlineCounted() ? account.coveredOnlinePence() : 0;
     List<PaymentPart> atDoor = account.paidAtDoor();
     boolean isStated = account.arePaymentsStated();
     PaymentMethod method =
@@ -135,7 +137,7 @@ public record OrderPayment(
             isWaiting && said != null ? said.url() : null,
             isWaiting ? Rfc3339.ofMillis(placed.checkout().payByMillis()) : null,
             paying.openedAtMillis() == null ? null : Rfc3339.ofMillis(paying.openedAtMillis()),
-            account.refunds().stream().map(it -> shown(it, account.transferOf(it.id()))).toList(),
+            refundsOf(account),
             said == null ? null : said.dispute(),
             isAsPaid ? true : null,
             isStated || (!isAsPaid && needsCollected(account, onlinePence))
@@ -147,8 +149,13 @@ public record OrderPayment(
                 cashStep,
                 placed.counter() == null ? null : placed.counter().soldBy(),
                 tipPence == 0 ? null : tipPence),
-            said == null ? null : said.chargedAtOnce());
+            said == null ? null : said.chargedAtOnce(),
+            paying.isUnsettled() ? true : null);
     return payment.equals(AT_DOOR) ? null : payment;
+  }
+
+  static List<Refunded> refundsOf(OrderAccount account) {
+    return account.refunds().stream().map(it -> shown(it, account.transferOf(it.id()))).toList();
   }
 
   /** Empty unless somebody has stated them. */
@@ -181,7 +188,8 @@ public record OrderPayment(
         collectedPence,
         cashStepPence,
         door,
-        chargedAtOnce);
+        chargedAtOnce,
+        null);
   }
 
   private static boolean wasHandedOverAsPaid(OrderAccount account) {
@@ -212,7 +220,10 @@ public record OrderPayment(
 
   /** Clients of API v1 know STOPPED as the one state of a refund that does not count. */
   private static Refunded shown(Refund refund, Transfer transfer) {
-    boolean hasMoved = transfer != null && transfer.method() != ReportedPaymentMethod.UNPAID;
+    boolean hasMoved =
+        refund.state() != Refund.State.FAILED
+            && transfer != null
+            && transfer.method() != ReportedPaymentMethod.UNPAID;
     return new Refunded(
         refund.id(),
         refund.pence(),

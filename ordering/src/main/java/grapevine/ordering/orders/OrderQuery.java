@@ -15,7 +15,9 @@ import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.books.Transfer;
 import grapevine.ordering.offers.OfferClaims;
+import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.ProviderStatus;
+import grapevine.ordering.payments.SettlePayment;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.restaurants.PaymentTerms;
@@ -260,6 +262,29 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
       transfers = List.copyOf(transfers);
     }
   }
+
+  /**
+   * Asks what a manager can do about a surprise from the provider.
+   *
+   * @param id the call id of the request
+   * @param soldPence the price that the manager has named; null for the usual choices
+   * @param method as in {@link SettlePayment}
+   */
+  record PrepareSettlement(
+      GetOrder order, String id, Long soldPence, PaymentMethod method, long atMillis)
+      implements OrderQuery<PreparedSettlement> {
+    public PrepareSettlement {
+      Bounds.present("order", order);
+      Bounds.required("id", id, Bounds.ID_CHARS);
+    }
+  }
+
+  /**
+   * @param update settles the surprise by the first choice; null if there is none
+   * @param isRepeated whether the request has settled a surprise already
+   */
+  record PreparedSettlement(SettlementOffer offer, Operation update, boolean isRepeated)
+      implements Answer {}
 
   /** A quote from the menu as it was at the quote's time. */
   record GetEarlierQuote(GetQuote quote) implements OrderQuery<Quoted> {

@@ -63,6 +63,9 @@ public record OrderQueryDispatcher(
     if (query instanceof OrderQuery.PrepareCorrection prepare) {
       return correction(prepare);
     }
+    if (query instanceof OrderQuery.PrepareSettlement prepare) {
+      return settlement(prepare);
+    }
     if (query instanceof OrderQuery.GetAdjustment get) {
       return ReservationAdjustments.find(get.orderId(), committed);
     }
@@ -104,6 +107,19 @@ public record OrderQueryDispatcher(
     return part.isEmpty()
         ? OrderQueryHandler.unknown()
         : CorrectionRules.decide(part.get().found(), prepare, facts.region().zone());
+  }
+
+  /** Staff do not see an order that was never paid in time, but its money can still need them. */
+  private Answer settlement(OrderQuery.PrepareSettlement prepare) throws CommittedState.Outdated {
+    OrderQuery.GetOrder get = prepare.order();
+    Optional<OrderReader.Found> found = orders.findAny(get.orderId());
+    if (found.isPresent()
+        && facts.permits(get.viewer(), Permission.MANAGE, found.get().order().restaurantId())) {
+      return new SettlementRules(found.get().account()).prepare(prepare);
+    }
+    return orders.part(get.orderId(), get.viewer()).isEmpty()
+        ? OrderQueryHandler.unknown()
+        : Permission.MANAGE.refusal();
   }
 
   private Answer byReceipt(OrderQuery.FindOrdersByReceipt find) throws CommittedState.Outdated {

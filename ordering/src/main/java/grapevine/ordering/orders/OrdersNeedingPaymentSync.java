@@ -2,6 +2,7 @@ package grapevine.ordering.orders;
 
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.migration.OldMoneyDecisions;
 import grapevine.ordering.migration.ReleasedPaymentSync;
 import grapevine.ordering.orders.OrderReader.Found;
 import grapevine.ordering.outbox.OutboxTrigger;
@@ -42,17 +43,14 @@ public final class OrdersNeedingPaymentSync implements OutboxTrigger {
     Optional<MoneyJournal> journal =
         state.fact(MoneyJournal.key(entry.orderId()), MoneyJournal.class);
     OrderAccount account = journal.isEmpty() ? found.account() : found.progress().account(journal);
-    return Optional.of(new Step(update(account, nowMillis), found.records()));
+    return Optional.of(new Step(update(account, state.level(), nowMillis), found.records()));
   }
 
-  /**
-   * The update for an order whose payment record is behind. A record keeps the rule with which it
-   * was opened.
-   */
-  public static ForcedOperation update(OrderAccount account, long nowMillis) {
+  /** The update for an order whose payment record is behind. */
+  public static ForcedOperation update(OrderAccount account, int level, long nowMillis) {
     Payment payment = account.paying().book();
     boolean isNew = payment == null || payment.checkout() == null;
-    return isNew || payment.hasAccountRule()
+    return isNew || payment.hasAccountRule() || OldMoneyDecisions.leavesSurprisesToPeople(level)
         ? new PaymentSync(account).update(nowMillis)
         : new ReleasedPaymentSync(account).update(nowMillis);
   }

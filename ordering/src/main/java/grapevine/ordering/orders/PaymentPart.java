@@ -40,7 +40,7 @@ public record PaymentPart(@Nullable PaymentMethod method, long pence) {
   /**
    * @param method null if nobody has said how
    */
-  static ReportedPaymentMethod wayOf(@Nullable PaymentMethod method) {
+  public static ReportedPaymentMethod wayOf(@Nullable PaymentMethod method) {
     return method == null
         ? ReportedPaymentMethod.AT_DOOR
         : ReportedPaymentMethod.valueOf(method.name());

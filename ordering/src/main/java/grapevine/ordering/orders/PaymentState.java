@@ -101,10 +101,7 @@ public record PaymentState(
 
   /** What is held on the card, and is going to be taken. */
   long heldPence() {
-    if (book == null || book.stage() != ProviderStatus.Stage.HELD) {
-      return 0;
-    }
-    return book.decision() == null ? book.checkout().pence() : book.takePence();
+    return book == null ? 0 : book.heldPence();
   }
 
   /** What was to be taken from a hold that has ended without a charge. */
@@ -131,6 +128,16 @@ public record PaymentState(
     return book != null && book.hasAccountRule();
   }
 
+  /** As {@link Payment#followsAccount}. False while there is no payment record. */
+  boolean followsAccount() {
+    return book != null && book.followsAccount();
+  }
+
+  /** As {@link Payment#isUnsettled}. */
+  public boolean isUnsettled() {
+    return book != null && book.isUnsettled();
+  }
+
   /** The status to join with that of the order's events. */
   OrderStatus status() {
     if (!isHidden()) {
@@ -145,7 +152,7 @@ public record PaymentState(
       return isOnline;
     }
     return book.decidedFor()
-        != (hasAccountRule()
+        != (followsAccount()
             ? PaymentSync.fingerprint(this, status, events)
             : ReleasedPaymentSync.orderState(this, status));
   }

@@ -27,7 +27,7 @@ record PaymentSync(OrderAccount order) {
   static long fingerprint(
       PaymentState paying, OrderStatus status, List<OrderProgress.Event> events) {
     Payment payment = paying.book();
-    if (!paying.hasAccountRule() || !isDecidable(paying, status)) {
+    if (!paying.followsAccount() || !isDecidable(paying, status)) {
       return UNDECIDED;
     }
     if (isPaidAsPlaced(paying, status, events)) {
@@ -42,17 +42,19 @@ record PaymentSync(OrderAccount order) {
     for (Refund refund : payment.refunds()) {
       hash = mix(mix(hash, refund.pence()), refund.countedPence());
     }
-    return hash;
+    // A settlement lets automatic refunds go on.
+    int settled = payment.surprises() == null ? 0 : payment.surprises().settled();
+    return settled == 0 ? hash : mix(hash, settled);
   }
 
   SyncPaymentWithAccount update(long nowMillis) {
     PaymentState paying = order.paying();
     Payment payment = paying.book();
     boolean isDecidable = isDecidable(paying, order.status());
-    boolean isOpened = paying.hasAccountRule();
+
     // A capture that is under way can still fail, so only money that has arrived goes back.
     long refundPence =
-        isDecidable && isOpened && payment.stage() == Stage.TAKEN ? surplusPence() : 0;
+        isDecidable && isOpened() && payment.stage() == Stage.TAKEN ? surplusPence() : 0;
     long takePence = isDecidable ? takePence() : 0;
     return new SyncPaymentWithAccount(
         order.placed().restaurantId(),
@@ -73,6 +75,10 @@ record PaymentSync(OrderAccount order) {
     return order.paying().isOnlineCounted() ? surplusPence() : 0;
   }
 
+  private boolean isOpened() {
+    return order.paying().book() != null && order.paying().book().checkout() != null;
+  }
+
   private long surplusPence() {
     return order.paying().book().wasTakenUnasked()
         ? 0
@@ -81,7 +87,7 @@ record PaymentSync(OrderAccount order) {
 
   /** What is to be captured, or else what was decided. */
   private long takePence() {
-    if (!order.paying().hasAccountRule()) {
+    if (!isOpened()) {
       // Nothing can be paid before the record is opened.
       return 0;
     }
@@ -104,7 +110,7 @@ record PaymentSync(OrderAccount order) {
       // The kitchen may have seen the hold before it heard of the customer's choice.
       return payment.checkout().pence();
     }
-    long cardPence = payment.stage() == Stage.HELD ? takePence : payment.coveredPence();
+    long cardPence = payment.stage() == Stage.HELD ? takePence : order.coveredOnlinePence();
     List<OrderEvent> events = order.operations();
     boolean hasReopened = events.stream().anyMatch(event -> event.target().isLost());
     if (cardPence > 0 && !hasReopened && !AmendOrder.in(events).isEmpty()) {

@@ -3,6 +3,7 @@ package grapevine.ordering.orders;
 import static grapevine.ordering.state.LamportOrdered.BY_LAMPORT;
 
 import grapevine.common.Hash128;
+import grapevine.ordering.migration.ReleasedJournal;
 import grapevine.ordering.migration.ReleasedOrders;
 import grapevine.ordering.payments.MoneyJournal;
 import java.util.ArrayList;
@@ -81,7 +82,9 @@ final class PostingSequence {
     if (beginsWithExpiry(paying, status)) {
       steps.add(new Expiry());
     }
-    int lastWithHold = paying.lapsedPence() > 0 ? lastAutomaticRefund() : -1;
+    boolean isEndRecorded =
+        items.stream().anyMatch(it -> it.kind() == MoneyJournal.Kind.HOLD_ENDED);
+    int lastWithHold = paying.lapsedPence() > 0 && !isEndRecorded ? lastAutomaticRefund() : -1;
     for (int item = 0; item <= items.size(); item++) {
       beforeItems.getOrDefault(item, List.of()).forEach(event -> steps.add(new Causal(event)));
       if (item < items.size()) {
@@ -156,12 +159,14 @@ final class PostingSequence {
    * operator's correction were made. The event stays before that correction, which has seen it.
    */
   private boolean hasMissedCorrectionAfter(OrderProgress.Event event, int item) {
-    for (int earlier = 0; hasAccountRule && earlier < item; earlier++) {
+    MoneyJournal.Item report = items.get(item);
+    boolean isKept = hasAccountRule || (report.isRefund() && !ReleasedJournal.isReleased(report));
+    for (int earlier = 0; isKept && earlier < item; earlier++) {
       OrderProgress.Event correction = ofItems.get(earlier);
       if (correction != null
           && items.get(earlier).seen() == null
           && precedes(event, correction)
-          && !items.get(item).seen().contains(nameOf(correction))) {
+          && !report.seen().contains(nameOf(correction))) {
         return true;
       }
     }

@@ -58,36 +58,14 @@ final class DiscrepancyFinder {
 
   private static Optional<PaymentIssue> ofRefund(
       ProviderStatus.Refunded made, Payment paymentRecord) {
-    Refund.State inBook =
-        paymentRecord
-            .refund(made.id())
-            .map(Refund::unlimited)
-            .map(Refund::state)
-            .orElse(Refund.State.WANTED);
-    boolean differs =
-        switch (inBook) {
-          case WANTED, STOPPED -> true;
-          case PENDING -> made.state() != Refund.State.PENDING;
-          case DONE -> !made.movesMoney();
-          case FAILED, CANCELLED -> made.recordedState() != inBook;
-          case BY_HAND -> made.movesMoney();
-        };
-    Kind kind = inBook == Refund.State.BY_HAND ? Kind.REFUNDED_TWICE : Kind.REFUND_DIFFERED;
-    return differs || owesTooMuch(paymentRecord)
+    Refund.State recorded =
+        paymentRecord.refund(paymentRecord.idOf(made)).map(Refund::state).orElse(null);
+    boolean isBehind =
+        made.movesMoney() && recorded != Refund.State.DONE && recorded != made.state();
+    return isBehind || !paymentRecord.expects(made)
         ? Optional.of(
-            new PaymentIssue(
-                differs ? kind : Kind.REFUND_DIFFERED,
-                made.id(),
-                made.pence(),
-                made.state().name()))
+            new PaymentIssue(Kind.REFUND_DIFFERED, made.id(), made.pence(), made.state().name()))
         : Optional.empty();
-  }
-
-  /** An older record can. Asking the provider again corrects it. */
-  private static boolean owesTooMuch(Payment paymentRecord) {
-    return paymentRecord.refundedPence(any -> true) > paymentRecord.takePence()
-        && paymentRecord.refunds().stream()
-            .anyMatch(each -> each.state() == Refund.State.FAILED && each.failedPence() == null);
   }
 
   /** Of a dispute in an older record, only the status is known. */

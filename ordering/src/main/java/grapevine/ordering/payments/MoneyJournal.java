@@ -8,11 +8,11 @@ import grapevine.ordering.ForcedState;
 import grapevine.ordering.ForcedStorageSchema;
 import grapevine.ordering.IndexEntry;
 import grapevine.ordering.IndexKeys;
-import grapevine.ordering.migration.OldMoneyDecisions;
+import grapevine.ordering.books.Entry;
+import grapevine.ordering.migration.ReleasedJournal;
 import grapevine.ordering.state.LamportOrdered;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -31,15 +31,18 @@ public record MoneyJournal(List<Item> items) {
 
   /** The names are stored on disk, so they must never change. */
   public enum Kind {
-    /** The provider has paid a refund, or is going to. */
+    /** Staff or the account have decided a refund, or a lone one was made in the dashboard. */
+    REFUNDED,
+    /** The provider has paid so much less of a refund than was expected, or more if negative. */
+    DIFFERED,
+    /** Staff have repaid a failed refund. */
+    REPAID,
+    /** See {@link SettlePayment}. */
+    SETTLED,
+    // Only ReleasedJournal writes these four.
     REFUND_ONLINE,
     REFUND_BY_HAND,
-    /**
-     * The provider has not paid a refund, and the restaurant owes it. Under the account rule, the
-     * amount is 0 if other refunds have paid that debt.
-     */
     REFUND_FAILED,
-    /** A refund is neither paid nor owed. */
     REFUND_CANCELLED,
     /** The sum that banks have taken back has changed. */
     DISPUTED,
@@ -58,13 +61,13 @@ public record MoneyJournal(List<Item> items) {
 
   /**
    * @param id of the refund, or the call id of an operator's correction; empty for disputes
-   * @param pence the new amount of the refund or of all disputes, or what was held; else 0
+   * @param pence the amount of the refund or of all disputes, or what was held; else 0
    * @param atMillis null if it happened before the order had a journal, or if it has no postings
    * @param lines what a refund is for; empty for a refund by amount
    * @param seen as in {@link Cause}
    * @param method as in {@link Cause}
-   * @param continuesInNextItem whether the next item is about another refund that the same update
-   *     has changed. Only for a payment record with the account rule
+   * @param continuesInNextItem whether the next item is from the same update. Only in older items
+   * @param entries the postings of a settlement
    */
   public record Item(
       Kind kind,
@@ -75,22 +78,23 @@ public record MoneyJournal(List<Item> items) {
       @JsonInclude(JsonInclude.Include.NON_NULL) List<Long> seen,
       @JsonInclude(JsonInclude.Include.NON_NULL) PaymentMethod method,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-          boolean continuesInNextItem) {
+          boolean continuesInNextItem,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Entry> entries) {
     public Item(Kind kind, String id, long pence, Long atMillis, List<RefundedLine> lines) {
-      this(kind, id, pence, atMillis, lines, null, null, false);
+      this(kind, id, pence, atMillis, lines, null, null, false, List.of());
     }
 
     public Item {
       lines = lines == null ? List.of() : List.copyOf(lines);
+      entries = entries == null ? List.of() : List.copyOf(entries);
     }
 
     @JsonIgnore
     public boolean isRefund() {
-      return kind != Kind.DISPUTED
-          && kind != Kind.CORRECTION
-          && kind != Kind.EARLY_SALE
-          && kind != Kind.NOTES_ISSUED
-          && kind != Kind.HOLD_ENDED;
+      return kind == Kind.REFUNDED
+          || kind == Kind.DIFFERED
+          || kind == Kind.REPAID
+          || ReleasedJournal.isReleased(this);
     }
 
     @JsonIgnore
@@ -98,8 +102,8 @@ public record MoneyJournal(List<Item> items) {
       return id.startsWith(Refund.AUTOMATIC);
     }
 
-    private Item continuing() {
-      return new Item(kind, id, pence, atMillis, lines, seen, method, true);
+    Item with(Entry entry) {
+      return new Item(kind, id, pence, atMillis, lines, seen, method, false, List.of(entry));
     }
   }
 
@@ -110,7 +114,7 @@ public record MoneyJournal(List<Item> items) {
    * @param seen the order's events that the update follows, as {@link #fingerprint} names them.
    *     They are sorted by their Lamport timestamps. Null if the update cannot change the sale.
    *     Older items can have them unsorted, or lack them
-   * @param method how a failed refund was repaid; null if nobody has said
+   * @param method how a debt was paid; null if nobody has said
    */
   public record Cause(
       Long atMillis, List<RefundedLine> lines, List<Long> seen, PaymentMethod method) {
@@ -118,9 +122,8 @@ public record MoneyJournal(List<Item> items) {
       this(atMillis, List.of(), seen, null);
     }
 
-    private Item item(Kind kind, String id, long pence) {
-      PaymentMethod repaidBy = kind == Kind.REFUND_BY_HAND ? method : null;
-      return new Item(kind, id, pence, atMillis, lines, seen, repaidBy, false);
+    Item item(Kind kind, String id, long pence) {
+      return new Item(kind, id, pence, atMillis, lines, seen, method, false, List.of());
     }
   }
 
@@ -145,8 +148,7 @@ public record MoneyJournal(List<Item> items) {
    * @param payment null if the order has no payment record
    */
   public static MoneyJournal of(Optional<MoneyJournal> stored, Payment payment) {
-    return stored.orElseGet(
-        () -> payment == null ? EMPTY : EMPTY.following(payment, new Cause(null, null)));
+    return stored.orElseGet(() -> payment == null ? EMPTY : ReleasedJournal.of(payment));
   }
 
   /** How an item names an event that it follows. */
@@ -179,23 +181,33 @@ public record MoneyJournal(List<Item> items) {
       long atMillis,
       List<Long> seen,
       ForcedState state) {
-    add(new Cause(atMillis, seen).item(Kind.CORRECTION, id, 0), orderId, restaurantId, state);
+    add(
+        List.of(new Cause(atMillis, seen).item(Kind.CORRECTION, id, 0)),
+        orderId,
+        restaurantId,
+        state);
   }
 
-  static void add(Item item, String orderId, String restaurantId, ForcedState state) {
-    in(state, orderId).plus(item).keep(orderId, restaurantId, item.atMillis, state);
+  /** Call it before the changed payment record is stored. The items are from one moment. */
+  static void add(List<Item> added, String orderId, String restaurantId, ForcedState state) {
+    if (!added.isEmpty()) {
+      append(added, orderId, state);
+      long day = dayOf(added.get(0).atMillis);
+      state.keep(
+          ForcedStorageSchema.key("journal-day", orderId, Long.toString(day)),
+          new Listing(orderId, audience(restaurantId, day)));
+    }
   }
 
   /** The item posts nothing, so no day lists the order because of it. */
   static void addIssue(String orderId, List<Long> seen, ForcedState state) {
-    Item item = new Cause(null, seen).item(Kind.NOTES_ISSUED, "issue", 0);
-    state.keep(key(orderId), in(state, orderId).plus(item));
+    append(List.of(new Cause(null, seen).item(Kind.NOTES_ISSUED, "issue", 0)), orderId, state);
   }
 
   /** Like {@link #addIssue}, it only takes a place among the order's events. */
-  static void addEndOfHold(String orderId, long heldPence, List<Long> seen, ForcedState state) {
-    Item item = new Cause(null, seen).item(Kind.HOLD_ENDED, "hold", heldPence);
-    state.keep(key(orderId), in(state, orderId).plus(item));
+  public static void addEndOfHold(
+      String orderId, long heldPence, List<Long> seen, ForcedState state) {
+    append(List.of(new Cause(null, seen).item(Kind.HOLD_ENDED, "hold", heldPence)), orderId, state);
   }
 
   /** What was held until the items of {@link Kind#HOLD_ENDED}. */
@@ -212,38 +224,6 @@ public record MoneyJournal(List<Item> items) {
         .orElse(Long.MAX_VALUE);
   }
 
-  boolean hasFailed(String refundId) {
-    return items.stream()
-        .anyMatch(item -> item.kind == Kind.REFUND_FAILED && item.id.equals(refundId));
-  }
-
-  /** Appends what has changed in a payment record. Call it before the record is stored. */
-  static void follow(Payment next, Cause cause, ForcedState state) {
-    // Most payments have neither refunds nor disputes, and cost nothing here.
-    if (!next.hasRefundsOrDisputes() || !OldMoneyDecisions.keepsMoneyJournal(state)) {
-      return;
-    }
-    MoneyJournal before = in(state, next.orderId());
-    boolean isSorted = OldMoneyDecisions.journalsReducedRefundsFirst(state);
-    MoneyJournal after = before.following(isSorted ? before.reducedFirst(next) : next, cause);
-    if (!after.equals(before)) {
-      after.keep(next.orderId(), next.restaurantId(), cause.atMillis, state);
-    }
-  }
-
-  /** A refund can reduce only what is sold, so one that it replaces must restore the sale first. */
-  private Payment reducedFirst(Payment payment) {
-    Comparator<Refund> cancelled = Comparator.comparing(refund -> refund.countedPence() > 0);
-    Comparator<Refund> reduced = cancelled.thenComparing(refund -> !hasShrunk(refund, payment));
-    return payment.with(payment.refunds().stream().sorted(reduced).toList());
-  }
-
-  /** The released rule looks only at the debts of failed refunds. */
-  private boolean hasShrunk(Refund refund, Payment payment) {
-    return (payment.hasAccountRule() || refund.failedPence() != null)
-        && refund.countedPence() < last(refund.id(), Kind.REFUND_CANCELLED).pence;
-  }
-
   /** Whether nothing was added since the journal had this many items. */
   public static boolean hasVersion(int version, String orderId, ForcedState state) {
     return in(state, orderId).items.size() == version;
@@ -255,54 +235,10 @@ public record MoneyJournal(List<Item> items) {
         state.find(Payment.key(orderId), Payment.class).orElse(null));
   }
 
-  private MoneyJournal plus(Item item) {
-    List<Item> longer = new ArrayList<>(items);
-    longer.add(item);
-    return new MoneyJournal(longer);
-  }
-
-  private MoneyJournal following(Payment payment, Cause cause) {
-    List<Item> longer = new ArrayList<>(items);
-    for (Refund refund : payment.refunds()) {
-      Item last = last(refund.id(), Kind.REFUND_CANCELLED);
-      Kind kind = kindOf(refund, payment.hasAccountRule());
-      if (last.pence != refund.countedPence() || (last.pence > 0 && last.kind != kind)) {
-        longer.add(cause.item(kind, refund.id(), refund.countedPence()));
-      }
-    }
-    for (int i = items.size(); payment.hasAccountRule() && i < longer.size() - 1; i++) {
-      longer.set(i, longer.get(i).continuing());
-    }
-    if (last("", Kind.DISPUTED).pence != payment.disputedPence()) {
-      longer.add(new Item(Kind.DISPUTED, "", payment.disputedPence(), cause.atMillis, List.of()));
-    }
-    return new MoneyJournal(longer);
-  }
-
-  private Item last(String id, Kind absent) {
-    return items.stream()
-        .filter(item -> item.id.equals(id))
-        .reduce(new Item(absent, id, 0, null, List.of()), (older, newer) -> newer);
-  }
-
-  private static Kind kindOf(Refund refund, boolean hasAccountRule) {
-    if (refund.countedPence() == 0) {
-      return hasAccountRule && refund.failedPence() != null
-          ? Kind.REFUND_FAILED
-          : Kind.REFUND_CANCELLED;
-    }
-    if (refund.state() == Refund.State.FAILED) {
-      return Kind.REFUND_FAILED;
-    }
-    return refund.state() == Refund.State.BY_HAND ? Kind.REFUND_BY_HAND : Kind.REFUND_ONLINE;
-  }
-
-  private void keep(String orderId, String restaurantId, long atMillis, ForcedState state) {
-    long day = dayOf(atMillis);
-    state.keep(key(orderId), this);
-    state.keep(
-        ForcedStorageSchema.key("journal-day", orderId, Long.toString(day)),
-        new Listing(orderId, audience(restaurantId, day)));
+  private static void append(List<Item> added, String orderId, ForcedState state) {
+    List<Item> longer = new ArrayList<>(in(state, orderId).items);
+    longer.addAll(added);
+    state.keep(key(orderId), new MoneyJournal(longer));
   }
 
   private static long dayOf(long millis) {

@@ -1,11 +1,12 @@
 package grapevine.ordering.payments;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import grapevine.ordering.ForcedStorageSchema;
 import grapevine.ordering.ImmutableFact;
-import grapevine.ordering.migration.ReleasedPaymentRules;
+import grapevine.ordering.migration.OldPayments;
 import grapevine.ordering.outbox.Task;
 import java.util.List;
 import java.util.Optional;
@@ -22,10 +23,10 @@ import java.util.stream.Stream;
  * @param endedAtMillis when the order ended unpaid; null if it has not
  * @param decision null until the order is ready, or has come to nothing
  * @param decidedFor the state of the order that the payment record has last followed, as a number
- * @param accountRule true, except in an older record. There it is null, and {@link
- *     ReleasedPaymentRules} decide its capture and its automatic refunds
+ * @param accountRule true, except in an older record, whose journal has a reading of its own
  * @param shortfallPence as in {@link SyncPaymentWithAccount}, for the list of payment issues. No
  *     decision reads it. Null in place of 0
+ * @param surprises null until the first update at feature level 13, as {@link OldPayments} says
  */
 @JsonIgnoreProperties(value = "audience", allowGetters = true)
 public record Payment(
@@ -39,7 +40,8 @@ public record Payment(
     List<Refund> refunds,
     long decidedFor,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean accountRule,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Long shortfallPence)
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long shortfallPence,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Surprises surprises)
     implements ImmutableFact {
   /** Under the released rules, the {@link #decidedFor} of an order that is paid at the door. */
   public static final long AT_DOOR = -1;
@@ -50,6 +52,16 @@ public record Payment(
    */
   public record Decision(
       long takePence, @JsonInclude(JsonInclude.Include.NON_NULL) Long duePence) {}
+
+  /**
+   * A surprise is a report of the provider whose meaning only a person knows.
+   *
+   * @param open whether one waits for a manager
+   * @param settled how often a manager has settled one
+   */
+  public record Surprises(boolean open, int settled) {
+    public static final Surprises NONE = new Surprises(false, 0);
+  }
 
   public Payment {
     refunds = List.copyOf(refunds);
@@ -66,12 +78,22 @@ public record Payment(
 
   public static Payment of(String orderId, String restaurantId, CheckoutParameters checkout) {
     return new Payment(
-        orderId, restaurantId, checkout, null, null, null, null, List.of(), 0, null, null);
+        orderId, restaurantId, checkout, null, null, null, null, List.of(), 0, null, null, null);
+  }
+
+  public boolean hasAccountRule() {
+    return accountRule != null;
   }
 
   /** Whether the order's account decides the capture and the automatic refunds. */
-  public boolean hasAccountRule() {
-    return accountRule != null;
+  public boolean followsAccount() {
+    return hasAccountRule() || surprises != null;
+  }
+
+  /** Whether a surprise waits for a manager. Until then, no automatic refund is decided. */
+  @JsonIgnore
+  public boolean isUnsettled() {
+    return surprises != null && surprises.open;
   }
 
   /**
@@ -125,6 +147,14 @@ public record Payment(
     };
   }
 
+  /** What is held on the card, and is going to be taken. */
+  public long heldPence() {
+    if (stage() != ProviderStatus.Stage.HELD) {
+      return 0;
+    }
+    return decision == null ? checkout.pence() : decision.takePence;
+  }
+
   /** What counts towards the order's price. A refund out of goodwill leaves the order paid. */
   public long coveredPence() {
     return stage() == ProviderStatus.Stage.HELD && decision == null
@@ -142,7 +172,7 @@ public record Payment(
   }
 
   /** What customers' banks have taken back, for now or for good. */
-  long disputedPence() {
+  public long disputedPence() {
     return statement == null
         ? 0
         : statement.knownDisputes().stream()
@@ -153,69 +183,40 @@ public record Payment(
 
   /** Whether this record can have added an item to the order's {@link MoneyJournal}. */
   public boolean mayHaveJournal() {
-    return hasRefundsOrDisputes() || (hasAccountRule() && stage() == ProviderStatus.Stage.RELEASED);
+    return hasRefundsOrDisputes() || (followsAccount() && stage() == ProviderStatus.Stage.RELEASED);
   }
 
-  boolean hasRefundsOrDisputes() {
+  public boolean hasRefundsOrDisputes() {
     return !refunds.isEmpty() || (statement != null && statement.dispute() != null);
-  }
-
-  /**
-   * The id from which a refund's idempotency key is made. An automatic refund that replaces stopped
-   * ones has the key of the first of them. Its call may still be under way, and the provider then
-   * makes only one of the two. An older record keeps the refund's own id, which a call may have
-   * used already.
-   */
-  String keyOf(Refund refund) {
-    String firstStopped = null;
-    for (Refund earlier : refunds.subList(0, refunds.indexOf(refund))) {
-      if (earlier.isAutomatic() && earlier.state() != Refund.State.STOPPED) {
-        firstStopped = null;
-      } else if (earlier.isAutomatic() && firstStopped == null) {
-        firstStopped = earlier.id();
-      }
-    }
-    return hasAccountRule() && refund.isAutomatic() && firstStopped != null
-        ? firstStopped
-        : refund.id();
   }
 
   public Optional<Refund> refund(String id) {
     return refunds.stream().filter(refund -> refund.id().equals(id)).findFirst();
   }
 
-  boolean lacksRefundOf(ProviderStatus said) {
-    return said.refunds().stream().anyMatch(this::lacks);
+  /** A refund that staff have repaid stays as it is, so the provider's gets an id of its own. */
+  String idOf(ProviderStatus.Refunded made) {
+    boolean isRepaid =
+        refund(made.id()).filter(it -> it.state() == Refund.State.BY_HAND).isPresent();
+    return isRepaid ? Refund.repeatOf(made.id()) : made.id();
   }
 
-  /**
-   * Whether this record does not expect a refund that the provider has. It may not know the refund,
-   * as after a restore, or may have stopped it or given it up while its call was under way.
-   */
-  boolean lacks(ProviderStatus.Refunded made) {
-    if (repeatsRepayment(made)) {
-      return refund(Refund.repeatOf(made.id())).isEmpty();
-    }
-    return refund(made.id())
-        .filter(known -> !sharesOnlyItsId(known, made))
-        .map(known -> known.state() == Refund.State.STOPPED)
-        .orElse(true);
+  /** Whether this record knows the refund, and counts on just the money that it moves. */
+  boolean expects(ProviderStatus.Refunded made) {
+    long sentPence = refund(idOf(made)).map(Refund::sentPence).orElse(0L);
+    return refund(made.id()).isPresent() && sentPence == (made.movesMoney() ? made.pence() : 0);
   }
 
-  /** After a restore, a new automatic refund can get the id of one that was lost. */
-  private boolean sharesOnlyItsId(Refund known, ProviderStatus.Refunded made) {
-    return hasAccountRule()
-        && known.state() == Refund.State.WANTED
-        && known.pence() != made.pence();
+  /** Whether the provider pays a refund that this record does not expect, as after a restore. */
+  boolean lacksRefundOf(ProviderStatus status) {
+    return status.refunds().stream().anyMatch(made -> made.movesMoney() && !expects(made));
   }
 
-  /** Whether the provider has paid a refund that the restaurant has repaid by hand. */
-  boolean repeatsRepayment(ProviderStatus.Refunded made) {
-    return made.movesMoney()
-        && refund(made.id()).filter(known -> known.state() == Refund.State.BY_HAND).isPresent();
+  public Payment with(List<Refund> changed) {
+    return with(changed, surprises);
   }
 
-  Payment with(List<Refund> changed) {
+  public Payment with(List<Refund> changed, Surprises next) {
     return new Payment(
         orderId,
         restaurantId,
@@ -227,7 +228,17 @@ public record Payment(
         changed,
         decidedFor,
         accountRule,
-        shortfallPence);
+        shortfallPence,
+        next);
+  }
+
+  /** From now on, nobody repays a single refund. The settlement pays what is owed in all. */
+  public Payment surprised() {
+    return with(
+        refunds.stream()
+            .map(it -> it.state() == Refund.State.FAILED ? it.in(Refund.State.CANCELLED) : it)
+            .toList(),
+        new Surprises(true, surprises.settled));
   }
 
   public Payment plus(Refund refund) {
@@ -248,7 +259,7 @@ public record Payment(
         new Refund(Refund.AUTOMATIC + number, pence, Refund.State.WANTED, reason, atMillis));
   }
 
-  Payment following(SyncPaymentWithAccount sync, Decision next) {
+  public Payment decided(Decision next, long fingerprint, Boolean rule, Long shortfall) {
     return new Payment(
         orderId,
         restaurantId,
@@ -258,27 +269,26 @@ public record Payment(
         endedAtMillis,
         next,
         refunds,
-        sync.fingerprint(),
-        true,
-        sync.shortfallPence() == 0 ? null : sync.shortfallPence());
+        fingerprint,
+        rule,
+        shortfall,
+        surprises);
   }
 
-  public Payment decided(Decision next, long orderState) {
-    return new Payment(
-        orderId,
-        restaurantId,
-        checkout,
-        statement,
-        heldAtMillis,
-        endedAtMillis,
-        next,
-        refunds,
-        orderState,
-        accountRule,
-        shortfallPence);
-  }
-
-  Payment told(ProviderStatus said, Long heldAt, Long endedAt) {
+  /** With the stage that the provider has reported, but not yet with its refunds. */
+  public Payment told(RecordProviderStatus report) {
+    ProviderStatus said = report.statement() == null ? statement : report.statement();
+    ProviderStatus.Stage stage = said == null ? ProviderStatus.Stage.OPEN : said.stage();
+    Long heldAt = heldAtMillis;
+    Long endedAt = endedAtMillis;
+    // A hold that comes after the order's end opens nothing. It is released.
+    if (heldAt == null && endedAt == null && decision == null) {
+      if (stage == ProviderStatus.Stage.HELD || stage == ProviderStatus.Stage.TAKEN) {
+        heldAt = report.atMillis();
+      } else if (stage == ProviderStatus.Stage.RELEASED || report.isOverdue()) {
+        endedAt = report.atMillis();
+      }
+    }
     return new Payment(
         orderId,
         restaurantId,
@@ -290,6 +300,7 @@ public record Payment(
         refunds,
         decidedFor,
         accountRule,
-        shortfallPence);
+        shortfallPence,
+        surprises);
   }
 }

@@ -2,6 +2,7 @@ package grapevine.ordering.payments;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.migration.OldPayments;
 import grapevine.ordering.migration.ReleasedPaymentRules;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,7 +17,7 @@ import java.util.Optional;
  *
  * @param about the id of the refund or payment, or the state of the dispute; else null
  * @param words what the provider has said; null if nothing
- * @param totals null unless the kind is REFUND_COVERED or OVER_REFUNDED
+ * @param totals null, except in older issues
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PaymentIssue(Kind kind, String about, long pence, String words, Totals totals) {
@@ -35,14 +36,11 @@ public record PaymentIssue(Kind kind, String about, long pence, String words, To
   public enum Kind {
     /** A refund has failed. */
     OWED(Source.BOOK),
-    /** A person's refund was not made. */
-    REFUND_STOPPED(Source.BOOK),
+    /** The provider has reported something whose meaning a manager has to settle. */
+    SURPRISE(Source.BOOK),
     /** A refund waits for money in the restaurant's account at the provider. */
     REFUND_PENDING(Source.BOOK),
-    /** Other refunds cover a failed one, which somebody may be repaying. */
-    REFUND_COVERED(Source.BOOK),
-    /** The provider and the restaurant have together given back too much. */
-    OVER_REFUNDED(Source.BOOK),
+
     /** The food was cooked, but the money online was released or refunded. */
     NOT_PAID(Source.BOOK),
     /** The provider has taken money that the payment record has released. */
@@ -58,16 +56,25 @@ public record PaymentIssue(Kind kind, String about, long pence, String words, To
     SECOND_PAYMENT(Source.COMPARISON),
     /** The payment record has a payment that the provider does not know. */
     PAYMENT_MISSING(Source.COMPARISON),
-    /** The provider has made a refund that the restaurant has also repaid by hand. */
-    REFUNDED_TWICE(Source.COMPARISON),
+
     PAYMENT_DIFFERED(Source.MENDED),
     REFUND_DIFFERED(Source.MENDED),
-    DISPUTE_DIFFERED(Source.MENDED);
+    DISPUTE_DIFFERED(Source.MENDED),
+    // Older records have these four in place of a surprise.
+    REFUND_STOPPED(Source.BOOK),
+    REFUND_COVERED(Source.BOOK),
+    OVER_REFUNDED(Source.BOOK),
+    REFUNDED_TWICE(Source.COMPARISON);
 
     final Source source;
 
     Kind(Source source) {
       this.source = source;
+    }
+
+    /** Whether the issue ends only when its money is dealt with, so nobody can tick it off. */
+    public boolean needsAction() {
+      return this == OWED || this == SURPRISE;
     }
   }
 
@@ -94,11 +101,15 @@ public record PaymentIssue(Kind kind, String about, long pence, String words, To
     for (Refund refund : paymentRecord.refunds()) {
       if (refund.state() == Refund.State.FAILED) {
         cases.add(new PaymentIssue(Kind.OWED, refund.id(), refund.pence(), disputed));
-      } else if (refund.state() == Refund.State.STOPPED && !refund.isAutomatic()) {
-        cases.add(new PaymentIssue(Kind.REFUND_STOPPED, refund.id(), refund.pence(), null));
+      } else if (paymentRecord.surprises() == null) {
+        OldPayments.issueOf(refund).ifPresent(cases::add);
       }
     }
-    cases.addAll(ofOverlaps(paymentRecord));
+    if (paymentRecord.surprises() == null) {
+      cases.addAll(OldPayments.overlapsOf(paymentRecord));
+    } else if (paymentRecord.isUnsettled()) {
+      cases.add(new PaymentIssue(Kind.SURPRISE, null, 0, disputed));
+    }
     if (said != null) {
       said.refunds().stream()
           .filter(made -> ProviderStatus.Refunded.INSUFFICIENT_FUNDS.equals(made.pendingReason()))
@@ -107,32 +118,10 @@ public record PaymentIssue(Kind kind, String about, long pence, String words, To
     }
     disputes.forEach(
         (status, pence) -> cases.add(new PaymentIssue(Kind.DISPUTE, status, pence, null)));
-    (paymentRecord.hasAccountRule()
+    (paymentRecord.followsAccount()
             ? ofDecision(paymentRecord)
             : ReleasedPaymentRules.issueOf(paymentRecord))
         .ifPresent(cases::add);
-    return cases;
-  }
-
-  /** Only a person knows what was handed over, and can ask for it back. */
-  private static List<PaymentIssue> ofOverlaps(Payment paymentRecord) {
-    Totals totals =
-        new Totals(
-            paymentRecord.takePence(),
-            paymentRecord.refundedPence(Refund::isMade),
-            paymentRecord.refundedPence(Refund::isRepaid));
-    List<PaymentIssue> cases = new ArrayList<>();
-    for (Refund refund : paymentRecord.refunds()) {
-      if (refund.coveredPence() > 0) {
-        cases.add(
-            new PaymentIssue(
-                Kind.REFUND_COVERED, refund.id(), refund.coveredPence(), null, totals));
-      }
-    }
-    long excess = totals.toCardPence + totals.repaidPence - totals.takenPence;
-    if (totals.repaidPence > 0 && excess > 0) {
-      cases.add(new PaymentIssue(Kind.OVER_REFUNDED, null, excess, null, totals));
-    }
     return cases;
   }
 

@@ -40,14 +40,13 @@ record PaymentIssueRules(ForcedState state) {
     return ForcedResult.DONE;
   }
 
-  /** Money that is owed stays in the list until it is repaid. */
+  /** A debt stays in the list until it is repaid, and a surprise until it is settled. */
   ForcedResult tickOff(ResolvePaymentIssue tick) {
     OrderPaymentIssues known = find(tick.orderId(), null);
     boolean isOwn = tick.restaurantId() == null || tick.restaurantId().equals(known.restaurantId());
     if (!isOwn
         || known.open().stream()
-            .noneMatch(
-                each -> each.id().equals(tick.caseId()) && each.kind() != PaymentIssue.Kind.OWED)) {
+            .noneMatch(each -> each.id().equals(tick.caseId()) && !each.kind().needsAction())) {
       return ForcedResult.SUPERSEDED;
     }
     keep(known.ticked(tick.caseId()));

@@ -1,5 +1,6 @@
 package grapevine.ordering.payments;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.OperationType;
 import java.util.List;
 
@@ -12,6 +13,7 @@ public final class PaymentOperationTypes {
           new OperationType("note-statement", RecordProviderStatus.class),
           new OperationType("ask-provider", RefreshPayment.class),
           new OperationType("mark-repaid", MarkRefundRepaid.class),
+          new OperationType("settle-payment", SettlePayment.class).since(FeatureLevel.SURPRISES),
           new OperationType("record-early-sale", RecordEarlySale.class),
           new OperationType("issue-credit-notes", IssueCreditNotes.class),
           new OperationType("note-case", RecordPaymentIssue.class),

@@ -4,6 +4,7 @@ import grapevine.ordering.DerivedIds;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.OperationKind;
 import grapevine.ordering.cluster.StripeMode;
+import grapevine.ordering.migration.OldPayments;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.ActionPerformer;
 import grapevine.ordering.outbox.AttemptResult;
@@ -196,7 +197,9 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
 
     private void make(Refund refund) throws PaymentProvider.Failure {
       try {
-        said = provider.refund(checkout, said, refund, key("refund/" + book.keyOf(refund)));
+        said =
+            provider.refund(
+                checkout, said, refund, key("refund/" + OldPayments.keyOf(book, refund)));
       } catch (PaymentProvider.Failure failure) {
         if (!failure.isRefusal()) {
           throw failure;
@@ -235,7 +238,10 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
       };
     }
 
-    /** A refund that this attempt's report stops can still be made by an earlier attempt's call. */
+    /**
+     * A refund that this attempt's report holds back can still be made by an earlier attempt's
+     * call.
+     */
     private boolean mayRefundsChange() {
       return said.refunds().stream().anyMatch(made -> made.state() == Refund.State.PENDING)
           || (book.lacksRefundOf(said) && book.refunds().stream().anyMatch(said::hasYetToMake));
@@ -268,7 +274,7 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
 
     private boolean mayChangeAccount() {
       return said.stage() == ProviderStatus.Stage.TAKEN
-          || (said.stage() == ProviderStatus.Stage.RELEASED && book.hasAccountRule());
+          || said.stage() == ProviderStatus.Stage.RELEASED;
     }
 
     /** An order's id is its call id, and so is the id of a person's refund. */

@@ -2,9 +2,13 @@ package grapevine.ordering.payments;
 
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.migration.OldMoneyDecisions;
+import grapevine.ordering.migration.OldPayments;
+import grapevine.ordering.migration.ReleasedJournal;
 import grapevine.ordering.migration.ReleasedPaymentRules;
 import grapevine.ordering.outbox.Action;
+import grapevine.ordering.payments.MoneyJournal.Cause;
+import grapevine.ordering.payments.MoneyJournal.Item;
+import grapevine.ordering.payments.MoneyJournal.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -21,11 +25,14 @@ public record PaymentRules(ForcedState state) {
   /** Opens the payment record of an order, or carries out what the order's account says. */
   ForcedResult follow(SyncPaymentWithAccount sync) {
     String orderId = sync.checkout().orderId();
-    if (!hasFollowed(orderId, sync.before(), true)
+    Optional<Payment> known = find(orderId);
+    if (!OldPayments.mayFollowAccount(known, state)
+        || !known.map(Payment::decidedFor).equals(Optional.ofNullable(sync.before()))
         || !MoneyJournal.hasVersion(sync.version(), orderId, state)) {
       return ForcedResult.SUPERSEDED;
     }
-    Payment before = opened(sync.restaurantId(), sync.checkout(), sync.atMillis());
+    boolean isNew = known.map(Payment::checkout).isEmpty();
+    Payment before = current(opened(sync.restaurantId(), sync.checkout(), sync.atMillis()));
     // The first decision stands: what was released is never taken, and nothing is taken twice.
     Payment.Decision decision = before.decision();
     if (decision == null && sync.takePence() != null) {
@@ -36,33 +43,19 @@ public record PaymentRules(ForcedState state) {
         MoneyJournal.addEndOfHold(orderId, releasedPence, sync.seen(), state);
       }
     }
-    Payment after = before.following(sync, decision);
-    if (sync.refundPence() > 0) {
+    Long shortfallPence = sync.shortfallPence() == 0 ? null : sync.shortfallPence();
+    Boolean accountRule = isNew ? Boolean.TRUE : before.accountRule();
+    Payment after = before.decided(decision, sync.fingerprint(), accountRule, shortfallPence);
+    Cause cause = new Cause(sync.atMillis(), sync.seen());
+    if (sync.refundPence() > 0 && !before.isUnsettled()) {
       after = after.plusAutomaticRefund(sync.refundPence(), sync.isWholeRest(), sync.atMillis());
-    }
-    MoneyJournal.Cause cause = new MoneyJournal.Cause(sync.atMillis(), sync.seen());
-    if (!before.hasAccountRule()
-        || !Objects.equals(decision, before.decision())
-        || sync.refundPence() > 0) {
-      keepAndAct(after, cause);
+      keepRefund(after, cause, after.refunds().get(before.refunds().size()));
+    } else if (isNew || !Objects.equals(decision, before.decision())) {
+      keepAndAct(after, cause, List.of());
     } else {
-      keep(after, cause);
+      keep(after, cause, List.of());
     }
     return ForcedResult.DONE;
-  }
-
-  /**
-   * Whether the payment record is still as an update has read it. Another member may have opened it
-   * with the other rule meanwhile.
-   *
-   * @param decidedFor null if the order had no payment record
-   */
-  public boolean hasFollowed(String orderId, Long decidedFor, boolean hasAccountRule) {
-    Optional<Payment> known = find(orderId);
-    return known.map(Payment::decidedFor).equals(Optional.ofNullable(decidedFor))
-        && known
-            .filter(it -> it.checkout() != null && it.hasAccountRule() != hasAccountRule)
-            .isEmpty();
   }
 
   /** The order's payment record, or a new one if it has none for an online payment. */
@@ -80,33 +73,26 @@ public record PaymentRules(ForcedState state) {
 
   /** Records what the provider has reported. */
   ForcedResult note(RecordProviderStatus note) {
-    Payment before = find(note.orderId()).filter(found -> found.checkout() != null).orElse(null);
-    if (before == null) {
+    Payment stored = find(note.orderId()).filter(found -> found.checkout() != null).orElse(null);
+    if (stored == null) {
       return ForcedResult.SUPERSEDED;
     }
-    ProviderReport report = new ProviderReport(note, state);
-    Payment told = limitingDebts(report.appliedTo(before));
-    Payment after =
-        told.hasAccountRule()
-            ? told
-            : new ReleasedPaymentRules(state).afterReport(before, told, note.atMillis());
-    MoneyJournal.Cause cause = new MoneyJournal.Cause(note.atMillis(), note.seen());
-    if (after.hasAccountRule()
-        && after.stage() == ProviderStatus.Stage.RELEASED
-        && before.coveredPence() > 0) {
-      // What was posted until now has counted on the hold, and must not change.
-      MoneyJournal.addEndOfHold(note.orderId(), before.coveredPence(), note.seen(), state);
+    Payment before = current(stored);
+    if (before.surprises() == null) {
+      return new ReleasedPaymentRules(state).note(before, note);
     }
-    // An attempt makes no refund while the payment record lacks one, so what still is wanted needs
-    // another try.
-    boolean hasWaited =
-        note.statement() != null
-            && !report.lackingIn(before, note.statement()).isEmpty()
-            && after.refundedPence(refund -> refund.state() == Refund.State.WANTED) > 0;
-    if (hasWaited || !after.equals(told)) {
-      keepAndAct(after, cause);
-    } else if (!after.equals(before)) {
-      keep(after, cause);
+    ProviderReport report = ProviderReport.of(before, note);
+    Payment after = report.payment();
+    if (after.stage() == ProviderStatus.Stage.RELEASED && before.heldPence() > 0) {
+      // What was posted until now has counted on the hold, and must not change.
+      MoneyJournal.addEndOfHold(note.orderId(), before.heldPence(), note.seen(), state);
+    }
+    List<Item> items = new ArrayList<>(report.items());
+    if (after.disputedPence() != before.disputedPence()) {
+      items.add(new Cause(note.atMillis(), null).item(Kind.DISPUTED, "", after.disputedPence()));
+    }
+    if (!after.equals(stored)) {
+      keep(after, new Cause(note.atMillis(), note.seen()), items);
     }
     return ForcedResult.DONE;
   }
@@ -119,7 +105,7 @@ public record PaymentRules(ForcedState state) {
    */
   public ForcedResult refund(
       String orderId, String restaurantId, List<Refund> parts, List<Long> seen) {
-    Payment payment = find(orderId).orElse(Payment.of(orderId, restaurantId, null));
+    Payment payment = current(find(orderId).orElse(Payment.of(orderId, restaurantId, null)));
     if (payment.checkout() == null && parts.get(0).state() == Refund.State.WANTED) {
       // A restore can lose the payment that the refund was checked against.
       return new ForcedResult.AccountChanged();
@@ -127,12 +113,12 @@ public record PaymentRules(ForcedState state) {
     for (Refund part : parts) {
       payment = payment.plus(part);
     }
-    keepRefund(payment, new MoneyJournal.Cause(parts.get(0).atMillis(), seen), parts.get(0));
+    keepRefund(payment, new Cause(parts.get(0).atMillis(), seen), parts.get(0));
     return ForcedResult.DONE;
   }
 
   ForcedResult repaid(MarkRefundRepaid mark) {
-    Optional<Payment> payment = find(mark.orderId());
+    Optional<Payment> payment = find(mark.orderId()).map(this::current);
     Optional<Refund> failed =
         payment
             .flatMap(found -> found.refund(mark.refundId()))
@@ -141,12 +127,31 @@ public record PaymentRules(ForcedState state) {
       return ForcedResult.SUPERSEDED;
     }
     Refund owed = failed.get();
-    List<Refund> refunds = new ArrayList<>(payment.get().refunds());
-    refunds.replaceAll(refund -> refund.equals(owed) ? owed.in(Refund.State.BY_HAND) : refund);
     long atMillis = Objects.requireNonNullElse(mark.atMillis(), owed.atMillis());
+    Cause cause = new Cause(atMillis, List.of(), null, mark.method());
+    if (payment.get().surprises() == null) {
+      return new ReleasedPaymentRules(state).repaid(payment.get(), owed, cause);
+    }
+    List<Refund> refunds = new ArrayList<>(payment.get().refunds());
+    refunds.replaceAll(refund -> refund.equals(owed) ? owed.inPlaceOfProvider() : refund);
     keep(
-        limitingDebts(payment.get().with(refunds)),
-        new MoneyJournal.Cause(atMillis, List.of(), null, mark.method()));
+        payment.get().with(refunds),
+        cause,
+        List.of(cause.item(Kind.REPAID, owed.id(), owed.pence())));
+    return ForcedResult.DONE;
+  }
+
+  ForcedResult settle(SettlePayment settle) {
+    Payment before = find(settle.orderId()).filter(Payment::isUnsettled).orElse(null);
+    if (before == null || !MoneyJournal.hasVersion(settle.version(), settle.orderId(), state)) {
+      return new ForcedResult.AccountChanged();
+    }
+    int number = before.surprises().settled() + 1;
+    Payment after = before.with(before.refunds(), new Payment.Surprises(false, number));
+    Refund refund = settle.refund();
+    Cause cause = new Cause(settle.atMillis(), List.of(), settle.seen(), settle.method());
+    Item item = cause.item(Kind.SETTLED, refund.id(), refund.pence()).with(settle.entry());
+    keepAndAct(refund.pence() == 0 ? after : after.plus(refund), cause, List.of(item));
     return ForcedResult.DONE;
   }
 
@@ -157,18 +162,15 @@ public record PaymentRules(ForcedState state) {
     return ForcedResult.DONE;
   }
 
-  public Payment limitingDebts(Payment payment) {
-    if (payment.refunds().isEmpty() || !OldMoneyDecisions.limitsDebts(state)) {
-      return payment;
-    }
-    return FailedRefunds.limit(payment, MoneyJournal.in(state, payment.orderId()));
-  }
-
-  public void keepRefund(Payment payment, MoneyJournal.Cause cause, Refund first) {
+  /**
+   * @param first the first part of the refund, which the record already has
+   */
+  public void keepRefund(Payment payment, Cause cause, Refund first) {
+    List<Item> items = List.of(cause.item(Kind.REFUNDED, first.id(), first.pence()));
     if (first.state() == Refund.State.WANTED) {
-      keepAndAct(payment, cause);
+      keepAndAct(payment, cause, items);
     } else {
-      keep(payment, cause);
+      keep(payment, cause, items);
     }
   }
 
@@ -176,13 +178,22 @@ public record PaymentRules(ForcedState state) {
     return state.find(Payment.key(orderId), Payment.class);
   }
 
-  public void keepAndAct(Payment payment, MoneyJournal.Cause cause) {
-    keep(payment, cause);
+  private Payment current(Payment stored) {
+    return OldPayments.current(stored, state);
+  }
+
+  public void keepAndAct(Payment payment, Cause cause, List<Item> items) {
+    keep(payment, cause, items);
     Action.want(payment.task(), cause.atMillis(), state);
   }
 
-  private void keep(Payment payment, MoneyJournal.Cause cause) {
-    MoneyJournal.follow(payment, cause, state);
+  /**
+   * @param items what the journal gets. For an older record, they are inferred instead
+   */
+  public void keep(Payment payment, Cause cause, List<Item> items) {
+    List<Item> added =
+        payment.surprises() == null ? ReleasedJournal.itemsFor(payment, cause, state) : items;
+    MoneyJournal.add(added, payment.orderId(), payment.restaurantId(), state);
     new PaymentIssueRules(state).follow(find(payment.orderId()), payment, cause.atMillis());
     state.keep(Payment.key(payment.orderId()), payment);
   }

@@ -1,112 +1,110 @@
 package grapevine.ordering.payments;
 
-import grapevine.ordering.ForcedState;
-import grapevine.ordering.migration.OldMoneyDecisions;
-import java.util.HashSet;
+import grapevine.ordering.payments.MoneyJournal.Item;
+import grapevine.ordering.payments.MoneyJournal.Kind;
+import grapevine.ordering.payments.Refund.State;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the facts of a provider's report into a payment record. It can stop a refund that is
- * waiting, but never makes one.
+ * What a report of the provider does to the refunds of a payment record. A lone refund in the
+ * dashboard lowers the price, and a lone failed refund is owed. Any other difference is a surprise:
+ * the journal gets only the money that has moved, and a manager says what it means.
+ *
+ * @param payment the record afterwards
+ * @param items what the journal gets
  */
 @NullMarked
-record ProviderReport(RecordProviderStatus note, ForcedState state) {
-  Payment appliedTo(Payment payment) {
-    ProviderStatus said = note.statement() == null ? payment.statement() : note.statement();
-    ProviderStatus.Stage stage = said == null ? ProviderStatus.Stage.OPEN : said.stage();
-    Long heldAt = payment.heldAtMillis();
-    Long endedAt = payment.endedAtMillis();
-    // A hold that comes after the order's end opens nothing. It is released.
-    if (heldAt == null && endedAt == null && payment.decision() == null) {
-      if (stage == ProviderStatus.Stage.HELD || stage == ProviderStatus.Stage.TAKEN) {
-        heldAt = note.atMillis();
-      } else if (stage == ProviderStatus.Stage.RELEASED || note.isOverdue()) {
-        endedAt = note.atMillis();
-      }
+record ProviderReport(Payment payment, List<Item> items) {
+  /**
+   * A refund that is not as the record has expected.
+   *
+   * @param before null if the record did not know it
+   */
+  private record Difference(@Nullable Refund before, Refund now, boolean isFromDashboard) {
+    long unpaidPence() {
+      return (before == null ? 0 : before.sentPence()) - now.sentPence();
     }
-    Payment told = payment.told(said, heldAt, endedAt);
-    return note.statement() == null ? told : told.with(refunds(payment, said, note.refused()));
   }
 
-  /** The provider's refunds that the payment record does not expect. */
-  List<ProviderStatus.Refunded> lackingIn(Payment payment, ProviderStatus said) {
-    return said.refunds().stream()
-        .filter(payment::lacks)
-        .filter(
-            made ->
-                payment
-                    .refund(made.id())
-                    .filter(known -> OldMoneyDecisions.overlooksLateRefund(state, known.state()))
-                    .isEmpty())
-        .toList();
+  static ProviderReport of(Payment before, RecordProviderStatus report) {
+    ProviderStatus status = report.statement();
+    if (status == null) {
+      return new ProviderReport(before.told(report), List.of());
+    }
+    Map<String, Refund> refunds = new LinkedHashMap<>();
+    before.refunds().forEach(refund -> refunds.put(refund.id(), refund));
+    List<Difference> differences = unmade(before, status, report.refused());
+    for (ProviderStatus.Refunded made : status.refunds()) {
+      String id = before.idOf(made);
+      Refund known = refunds.get(id);
+      Refund now =
+          known == null
+              ? new Refund(id, made.pence(), made.state(), null, made.atMillis())
+              : new Refund(id, made.pence(), made.state(), known.reason(), known.atMillis());
+      if (!before.expects(made)) {
+        differences.add(new Difference(known, now, made.isFromDashboard()));
+      } else if (made.movesMoney()) {
+        refunds.put(id, now);
+      }
+    }
+    differences.forEach(it -> refunds.put(it.now.id(), it.now));
+    Payment after = before.told(report).with(List.copyOf(refunds.values()));
+    MoneyJournal.Cause cause = new MoneyJournal.Cause(report.atMillis(), report.seen());
+    boolean isLone = differences.size() == 1 && before.surprises().equals(Payment.Surprises.NONE);
+    if (isLone && isPlainRefund(differences.get(0), after)) {
+      Refund refund = differences.get(0).now;
+      return new ProviderReport(
+          after, List.of(cause.item(Kind.REFUNDED, refund.id(), refund.pence())));
+    }
+    boolean isPlain =
+        differences.isEmpty() || (isLone && isPlainFailure(differences.get(0), after));
+    return new ProviderReport(
+        isPlain ? after : after.surprised(),
+        differences.stream()
+            .map(it -> cause.item(Kind.DIFFERED, it.now.id(), it.unpaidPence()))
+            .toList());
   }
 
   /**
-   * The payment record's refunds as the provider has them, and then those that only the provider
-   * has.
+   * The waiting refunds that the provider has refused, or that are held back. Whoever decided one
+   * did not know of a refund that the record lacks, and may have meant the same.
    */
-  private List<Refund> refunds(Payment payment, ProviderStatus said, List<String> refused) {
-    Map<String, Refund> all = new LinkedHashMap<>();
-    Set<String> stopped = stopped(payment, said);
-    for (Refund refund : payment.refunds()) {
-      boolean isRefused = refund.state() == Refund.State.WANTED && refused.contains(refund.id());
-      Refund.State next = isRefused ? Refund.State.FAILED : refund.state();
-      all.put(refund.id(), refund.in(stopped.contains(refund.id()) ? Refund.State.STOPPED : next));
-    }
-    for (ProviderStatus.Refunded made : said.refunds()) {
-      Refund known = all.get(made.id());
-      Refund.State next = made.recordedState();
-      if (known == null) {
-        all.put(made.id(), new Refund(made.id(), made.pence(), next, null, made.atMillis()));
-      } else if (known.state() != Refund.State.BY_HAND) {
-        all.put(
-            made.id(), new Refund(made.id(), made.pence(), next, known.reason(), known.atMillis()));
-      } else if (!OldMoneyDecisions.overlooksLateRefund(state, known.state())) {
-        // The money has gone out twice, so it counts twice. If it fails again, nothing is owed.
-        String id = Refund.repeatOf(made.id());
-        if (made.movesMoney()) {
-          all.put(id, new Refund(id, made.pence(), next, null, made.atMillis()));
-        } else {
-          all.computeIfPresent(id, (same, repeat) -> repeat.in(Refund.State.CANCELLED));
-        }
+  private static List<Difference> unmade(
+      Payment before, ProviderStatus status, List<String> refused) {
+    boolean holdsBack =
+        before.lacksRefundOf(status) || status.stage() == ProviderStatus.Stage.RELEASED;
+    List<Difference> unmade = new ArrayList<>();
+    for (Refund refund : before.refunds()) {
+      if (status.hasYetToMake(refund) && (holdsBack || refused.contains(refund.id()))) {
+        unmade.add(
+            new Difference(refund, refund.in(holdsBack ? State.CANCELLED : State.FAILED), false));
       }
     }
-    return List.copyOf(all.values());
+    return unmade;
   }
 
-  /**
-   * The wanted refunds that are not to be made. Whoever asked for one did not know of those that
-   * the payment record lacks, and may have meant one of them. An automatic one goes on while it
-   * fits: its call may be under way, and another in its place would double it.
-   */
-  private Set<String> stopped(Payment payment, ProviderStatus said) {
-    List<ProviderStatus.Refunded> lacking =
-        lackingIn(payment, said).stream()
-            .filter(made -> made.recordedState() != Refund.State.CANCELLED)
-            .toList();
-    if (lacking.isEmpty() && said.stage() != ProviderStatus.Stage.RELEASED) {
-      return Set.of();
-    }
-    boolean mayGoOn = lacking.stream().noneMatch(made -> made.id().startsWith(Refund.AUTOMATIC));
-    long room =
-        said.takenPence()
-            - lacking.stream().mapToLong(ProviderStatus.Refunded::pence).sum()
-            - payment.refundedPence(refund -> !said.hasYetToMake(refund));
-    Set<String> stopped = new HashSet<>();
-    for (Refund refund : payment.refunds()) {
-      if (!said.hasYetToMake(refund)) {
-        continue;
-      }
-      if (mayGoOn && refund.isAutomatic() && refund.pence() <= room) {
-        room -= refund.pence();
-      } else {
-        stopped.add(refund.id());
-      }
-    }
-    return stopped;
+  /** Beside a refund that staff owe or have paid themselves, it could be meant as the same one. */
+  private static boolean isPlainRefund(Difference found, Payment payment) {
+    return found.before == null
+        && found.isFromDashboard
+        && found.now.isMade()
+        && hasNoOther(found.now, payment, Set.of(State.WANTED, State.FAILED, State.BY_HAND));
+  }
+
+  private static boolean isPlainFailure(Difference found, Payment payment) {
+    return found.now.state() == State.FAILED
+        && found.unpaidPence() == found.now.pence()
+        && hasNoOther(found.now, payment, Set.of(State.WANTED, State.FAILED));
+  }
+
+  private static boolean hasNoOther(Refund refund, Payment payment, Set<State> states) {
+    return payment.refunds().stream()
+        .noneMatch(it -> !it.equals(refund) && states.contains(it.state()));
   }
 }

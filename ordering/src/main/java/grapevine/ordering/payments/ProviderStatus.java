@@ -1,5 +1,6 @@
 package grapevine.ordering.payments;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Set;
@@ -56,14 +57,10 @@ public record ProviderStatus(
       return state == Refund.State.PENDING || state == Refund.State.DONE;
     }
 
-    /**
-     * The state that the payment record gives this refund. The customer has a right to an automatic
-     * refund, so it stays owed if somebody cancels it.
-     */
-    Refund.State recordedState() {
-      return state == Refund.State.CANCELLED && id.startsWith(Refund.AUTOMATIC)
-          ? Refund.State.FAILED
-          : state;
+    /** The provider's own ids have an underscore, as in {@code re_1}, and ours have none. */
+    @JsonIgnore
+    boolean isFromDashboard() {
+      return id.contains("_");
     }
   }
 
@@ -131,7 +128,7 @@ public record ProviderStatus(
   }
 
   /** Whether the refund is wanted, and the provider has not made it yet. */
-  boolean hasYetToMake(Refund refund) {
+  public boolean hasYetToMake(Refund refund) {
     return refund.state() == Refund.State.WANTED && !has(refund);
   }
 

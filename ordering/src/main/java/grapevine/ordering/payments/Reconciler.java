@@ -4,12 +4,15 @@ import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.migration.OldMoneyDecisions;
+import grapevine.ordering.migration.OldPayments;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.ActionPerformer;
 import grapevine.ordering.outbox.AttemptResult;
 import grapevine.ordering.payments.Reconciliation.Part;
 import grapevine.ordering.payments.Reconciliation.Report;
 import grapevine.ordering.payments.Reconciliation.Run;
+import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.CommittedStateSource;
 import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.state.Fact;
@@ -67,8 +70,7 @@ public record Reconciler(PaymentProvider provider) implements ActionPerformer {
       AttemptResult failed = AttemptResult.failed(failure.getMessage(), nowMillis + pause);
       // The provider may have refused the cursor, so the run begins again.
       return failure.isRefusal() && known.running() != null
-          ? failed.finding(
-              new RecordReconciliation(new Reconciliation(account, known.last(), null)))
+          ? failed.finding(new RecordReconciliation(known.with(null)))
           : failed;
     }
   }
@@ -118,18 +120,19 @@ public record Reconciler(PaymentProvider provider) implements ActionPerformer {
                 compare(ProviderListPage.Kind.DISPUTES, lastRunMillis - DISPUTE_MILLIS);
             case COUNT -> count();
             case CHECK -> check();
+            case OLD_RECORDS -> searchOldRecords();
           };
       Part next = cursor == null ? after(run.part()) : run.part();
       long againAtMillis = nowMillis + PAUSE_MILLIS + findings.size() * PAUSE_PER_FINDING_MILLIS;
       Reconciliation after;
       if (next == null) {
-        after = new Reconciliation(known.account(), report, null);
+        Boolean hasSearched =
+            run.part() == Part.OLD_RECORDS ? Boolean.TRUE : known.hasSearchedOldRecords();
+        after = new Reconciliation(known.account(), report, null, hasSearched);
         againAtMillis =
             Math.max(againAtMillis, report.startedAtMillis() + Reconciliation.EVERY_MILLIS);
       } else {
-        after =
-            new Reconciliation(
-                known.account(), known.last(), new Run(report, next, cursor, unlisted));
+        after = known.with(new Run(report, next, cursor, unlisted));
       }
       AttemptResult attempt =
           AttemptResult.later(againAtMillis).finding(new RecordReconciliation(after));
@@ -145,9 +148,28 @@ public record Reconciler(PaymentProvider provider) implements ActionPerformer {
         case PAYMENTS -> Part.REFUNDS;
         case REFUNDS -> Part.DISPUTES;
         case DISPUTES -> Part.COUNT;
-        case COUNT -> lacksAny() ? Part.CHECK : null;
-        case CHECK -> null;
+        case COUNT -> lacksAny() ? Part.CHECK : after(Part.CHECK);
+        case CHECK -> hasOldRecordsToSearch() ? Part.OLD_RECORDS : null;
+        case OLD_RECORDS -> null;
       };
+    }
+
+    private boolean hasOldRecordsToSearch() {
+      return known.hasSearchedOldRecords() == null
+          && OldMoneyDecisions.leavesSurprisesToPeople(states.newest(CommittedState::level));
+    }
+
+    /** Any update brings a record under today's rules, so a report without news is enough. */
+    private String searchOldRecords() {
+      List<Row> rows = books();
+      rows.stream()
+          .map(Row::book)
+          .filter(OldPayments::mayBeGuessed)
+          .forEach(
+              book ->
+                  findings.add(
+                      new RecordProviderStatus(book.orderId(), null, List.of(), false, nowMillis)));
+      return rows.size() < BOOKS_MAX ? null : CursorCodec.encode(rows.get(rows.size() - 1).place);
     }
 
     /** Like the other parts, this returns the cursor of its next page, or null. */

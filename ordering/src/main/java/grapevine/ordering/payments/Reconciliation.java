@@ -1,5 +1,6 @@
 package grapevine.ordering.payments;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.ForcedStorageSchema;
 import grapevine.ordering.IndexKeys;
@@ -20,8 +21,14 @@ import java.util.stream.Stream;
  * @param account as in {@link CheckoutParameters}
  * @param last the last run that has ended; null before the first
  * @param running null between two runs
+ * @param hasSearchedOldRecords true once a run has ended with {@link Part#OLD_RECORDS}; else null
  */
-public record Reconciliation(String account, Report last, Run running) implements WorkListFact {
+public record Reconciliation(
+    String account,
+    Report last,
+    Run running,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean hasSearchedOldRecords)
+    implements WorkListFact {
   static final long EVERY_MILLIS = TimeUnit.DAYS.toMillis(1);
 
   /** A report names no more. The others are mended or become cases all the same. */
@@ -81,7 +88,11 @@ public record Reconciliation(String account, Report last, Run running) implement
     /** Counts the payment record's payments. */
     COUNT,
     /** Asks for those that the provider's list may have lacked. */
-    CHECK
+    CHECK,
+    /**
+     * Once, finds the records from below feature level 13 that have a surprise in their history.
+     */
+    OLD_RECORDS
   }
 
   /**
@@ -93,6 +104,14 @@ public record Reconciliation(String account, Report last, Run running) implement
     public Run {
       unlisted = List.copyOf(unlisted);
     }
+  }
+
+  public Reconciliation(String account, Report last, Run running) {
+    this(account, last, running, null);
+  }
+
+  Reconciliation with(Run next) {
+    return new Reconciliation(account, last, next, hasSearchedOldRecords);
   }
 
   public static String key(String account) {

@@ -26,7 +26,7 @@ public record RecordEarlySale(String orderId, String restaurantId, long atMillis
     if (MoneyJournal.in(state, orderId).handedOverMillis() == Long.MAX_VALUE) {
       MoneyJournal.Item sale =
           new MoneyJournal.Item(MoneyJournal.Kind.EARLY_SALE, "sale", 0, atMillis, List.of());
-      MoneyJournal.add(sale, orderId, restaurantId, state);
+      MoneyJournal.add(List.of(sale), orderId, restaurantId, state);
     }
     return ForcedResult.DONE;
   }

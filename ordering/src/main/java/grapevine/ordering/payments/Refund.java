@@ -8,9 +8,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
  *
  * @param id unique in its payment
  * @param reason null if the refund was made at the provider
- * @param failedPence the amount that failed, of which {@link FailedRefunds} may leave less to be
- *     repaid. Null, and then not written, unless the refund has failed or {@link #isRepaid}, and in
- *     older records
+ * @param failedPence the amount, if the refund {@link #isRepaid} or has failed in an older record.
+ *     Else null, and not written
  */
 public record Refund(
     String id,
@@ -20,15 +19,15 @@ public record Refund(
     long atMillis,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long failedPence) {
   /** The ids of refunds that follow from the order's fate, and not from a person's wish. */
-  static final String AUTOMATIC = "auto-";
+  public static final String AUTOMATIC = "auto-";
+
+  /** The ids of the refunds that settle a surprise. */
+  static final String SETTLING = "settled-";
 
   public enum State {
     /** It is decided, and the provider does not have it yet. */
     WANTED,
-    /**
-     * It is not made: nothing was taken, or the provider had a refund that the payment record
-     * lacked.
-     */
+    /** Only in older records: it was held back, and is reversed. */
     STOPPED,
     PENDING,
     DONE,
@@ -36,10 +35,7 @@ public record Refund(
     FAILED,
     /** The restaurant says that it has given the money back itself. */
     BY_HAND,
-    /**
-     * No money went back and none is owed: somebody has cancelled it at the provider, or it has
-     * failed and other refunds cover it. API v1 shows it as STOPPED.
-     */
+    /** No money went back, and it is not owed by itself. API v1 shows it as STOPPED. */
     CANCELLED
   }
 
@@ -52,36 +48,13 @@ public record Refund(
   }
 
   /** The id under which we record that the provider has made a refund after it was repaid. */
-  static String repeatOf(String id) {
+  public static String repeatOf(String id) {
     return "repeat-" + id;
-  }
-
-  Refund withFailureNoted() {
-    return new Refund(id, pence, state, reason, atMillis, pence);
-  }
-
-  /** This failed refund, with so much left to repay. */
-  Refund owing(long owedPence) {
-    return owedPence == 0
-        ? in(State.CANCELLED)
-        : new Refund(id, owedPence, state, reason, atMillis, failedPence);
-  }
-
-  /** Undoes {@link #owing}, unless the refund is repaid. */
-  Refund unlimited() {
-    return failedPence == null || isRepaid()
-        ? this
-        : new Refund(id, failedPence, State.FAILED, reason, atMillis, failedPence);
-  }
-
-  /** The part of a failed refund that other refunds have paid. */
-  long coveredPence() {
-    return failedPence == null ? 0 : failedPence - countedPence();
   }
 
   /** The same refund when the restaurant returns this part of the online payment itself. */
   public Refund inPlaceOfProvider() {
-    return withFailureNoted().in(State.BY_HAND);
+    return new Refund(id, pence, State.BY_HAND, reason, atMillis, pence);
   }
 
   /** Whether it was paid by hand in place of the provider. An older record may not say so. */
@@ -91,13 +64,23 @@ public record Refund(
   }
 
   @JsonIgnore
-  boolean isMade() {
+  public boolean isMade() {
     return state == State.PENDING || state == State.DONE;
   }
 
   @JsonIgnore
   public boolean isAutomatic() {
     return id.startsWith(AUTOMATIC);
+  }
+
+  /** Whether it has no {@code RefundOrder}, which would be an event of the order. */
+  public boolean lacksEvent() {
+    return isAutomatic() || id.startsWith(SETTLING) || reason == null;
+  }
+
+  /** What the books expect the provider to pay. */
+  long sentPence() {
+    return state == State.WANTED || isMade() ? pence : 0;
   }
 
   /** A failed refund counts too, so that nobody repays it twice. */

@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * @param byHandPence what the restaurant has given back itself
  * @param leftPence what came in, less those two
  * @param underWayPence refunds that the provider has yet to make
- * @param owedPence refunds that have failed
+ * @param owedPence as in {@link Balance}
  * @param overpaidPence as in {@link Balance}
  * @param unpaidPence as in {@link Order#unpaidPence}
  * @param drivers those who have collected money, in the order of their ids
@@ -75,6 +75,7 @@ public record MoneyReceivedReport(
     Sum sum = new Sum();
     sum.addPayments(paid(order), order.balance().overpaidPence(), order.unpaidPence());
     order.refunds().forEach(refund -> sum.addRefund(refund.state(), refund.pence()));
+    sum.owedPence = order.balance().owedPence();
     return sum.money();
   }
 
@@ -125,6 +126,8 @@ public record MoneyReceivedReport(
       Map<ReportedPaymentMethod, Long> paid = new EnumMap<>(ReportedPaymentMethod.class);
       order.account().payments().forEach(it -> paid.merge(it.method(), it.pence(), Long::sum));
       addPayments(paid, balance.overpaidPence(), order.unpaidPence());
+      // Until a surprise is settled, the debt belongs to no single refund.
+      owedPence += order.paying().isUnsettled() ? balance.owedPence() : 0;
       // A later correction of the order takes nothing out of the driver's pocket.
       if (order.service() == FulfilmentType.DELIVERY && balance.collectedPence() > 0) {
         count(

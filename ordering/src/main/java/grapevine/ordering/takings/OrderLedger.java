@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * Gives the entries of an order's account their times in the ledger.
@@ -25,6 +26,9 @@ import java.util.Objects;
  * day.
  */
 public record OrderLedger(OrderAccount order, ZoneId zone) {
+
+  private static final Set<EntryKind> GRANTS =
+      Set.of(EntryKind.REFUND, EntryKind.REFUND_UNEXPLAINED, EntryKind.SETTLEMENT);
 
   /** In the sequence in which they were posted. */
   public List<LedgerEntry> entries() {
@@ -99,7 +103,7 @@ public record OrderLedger(OrderAccount order, ZoneId zone) {
     long millis = filedMillis();
     for (Entry entry : booked()) {
       String id = entry.cause().refundId();
-      if (entry.kind() == EntryKind.REFUND && RefundOrder.isPartOf(refund.id(), id)) {
+      if (GRANTS.contains(entry.kind()) && RefundOrder.isPartOf(refund.id(), id)) {
         millis = millisOf(entry);
       }
     }

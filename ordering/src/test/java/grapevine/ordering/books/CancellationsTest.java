@@ -4,17 +4,21 @@ import static grapevine.ordering.books.ReportedPaymentMethod.ONLINE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.ordering.books.Entry.Cause;
+import grapevine.ordering.migration.Level12Refunds;
+import grapevine.ordering.payments.MoneyJournal.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
-/** A pie of 400 and a mint of 20 are paid online. Then the order or its refunds are cancelled. */
+/**
+ * A pie of 400 and a mint of 20 are paid online. Then the order or its refunds are cancelled, at
+ * feature level 12.
+ */
 @NullMarked
 class CancellationsTest {
-  private final PostingRules rules =
-      new PostingRules(Cause.undated("0"), goods(0), CashRounding.to(null), 0, true);
+  private final Level12Refunds rules = new Level12Refunds(goods(0), true);
 
   CancellationsTest() {
     rules.post(
@@ -37,8 +41,8 @@ class CancellationsTest {
     refund("by amount", 105, List.of());
     refund("by line", 300, List.of(new Credit.Line(0, 1)));
 
-    cancel("by amount", 105);
-    cancel("by line", 300);
+    cancel("by amount");
+    cancel("by line");
 
     assertThat(rules.account().sold().totalPence()).isEqualTo(420);
     assertThat(rules.openPence()).isZero();
@@ -49,7 +53,7 @@ class CancellationsTest {
   void a_refund_whose_amount_changes_is_reversed_in_full_and_gets_a_new_note() {
     refund("cold", 300, List.of());
 
-    rules.follow(new Cause("less", 2L, "cold"), back(300), back(120), false);
+    rules.report("cold", Kind.REFUND_ONLINE, 120, false);
 
     assertThat(rules.account().entries())
         .map(Entry::credit)
@@ -61,7 +65,7 @@ class CancellationsTest {
 
   @Test
   void a_refund_beyond_the_payment_does_not_lower_what_is_unpaid() {
-    rules.postRefund(new Cause("auto", 1L, "auto"), List.of(back(420)), List.of(), true);
+    rules.report("auto-1", Kind.REFUND_ONLINE, 420, false);
 
     refund("at the dashboard", 30, List.of());
 
@@ -75,14 +79,12 @@ class CancellationsTest {
         PostingRules.payment(
             Cause.undated("paid"), List.of(Transfer.payment(ONLINE, null, 266)), 0));
     rules.change(Cause.undated("no tea"), EntryKind.SHORTENING, goods(0), false);
-    rules.postRefund(new Cause("auto", 1L, "auto"), List.of(back(266)), List.of(), true);
-    Transfer owed = Transfer.returning(ONLINE, ReportedPaymentMethod.UNPAID, 266);
-    rules.follow(new Cause("failed", 2L, "auto"), back(266), owed, true);
+    rules.report("auto-1", Kind.REFUND_ONLINE, 266, false);
+    rules.report("auto-1", Kind.REFUND_FAILED, 266, false);
     rules.change(Cause.undated("one tea"), EntryKind.AMENDMENT, goods(1), false);
 
-    Transfer nothingOwed = Transfer.returning(ONLINE, ReportedPaymentMethod.UNPAID, 0);
-    rules.follow(new Cause("paid by another", 3L, "auto"), owed, nothingOwed, true);
-    rules.postRefund(new Cause("other", 3L, "other"), List.of(back(266)), List.of(), false);
+    rules.report("auto-1", Kind.REFUND_FAILED, 0, true);
+    rules.report("re_1", Kind.REFUND_ONLINE, 266, false);
 
     assertThat(rules.openPence()).isEqualTo(133);
   }
@@ -101,8 +103,8 @@ class CancellationsTest {
     rules.post(rules.refund(new Cause(id, 1L, id), List.of(back(pence)), lines));
   }
 
-  private void cancel(String id, long pence) {
-    rules.follow(new Cause(id + " cancelled", 2L, id), back(pence), back(0), false);
+  private void cancel(String id) {
+    rules.report(id, Kind.REFUND_CANCELLED, 0, false);
   }
 
   private static Transfer back(long pence) {

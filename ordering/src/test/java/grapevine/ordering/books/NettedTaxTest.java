@@ -1,13 +1,14 @@
 package grapevine.ordering.books;
 
 import static grapevine.ordering.books.ReportedPaymentMethod.ONLINE;
-import static grapevine.ordering.books.ReportedPaymentMethod.UNPAID;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.ordering.Tax;
 import grapevine.ordering.TaxAmount;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.books.Entry.Cause;
+import grapevine.ordering.migration.Level12Refunds;
+import grapevine.ordering.payments.MoneyJournal.Kind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -60,15 +61,13 @@ class NettedTaxTest {
   @Test
   void a_refund_that_pays_a_part_of_a_debt_moves_no_cent_of_a_price_or_a_tax() {
     for (int seed = 0; seed < 2_000; seed++) {
-      PostingRules rules = afterRefundAndRemoval(seed, true);
+      Level12Refunds rules = afterRefundAndRemoval(seed, true);
       SaleParts before = rules.account().sold();
       Transfer refund = rules.account().entries().get(2).transfers().get(0);
       long paidPence = new SplittableRandom(seed).nextLong(-refund.pence()) + 1;
 
-      Transfer debt = Transfer.returning(ONLINE, UNPAID, -refund.pence() - paidPence);
-      rules.follow(new Cause("4", 1L, "cold"), refund, debt, false);
-      List<Transfer> inDashboard = List.of(Transfer.returning(ONLINE, ONLINE, paidPence));
-      rules.postRefund(new Cause("5", 1L, "re_1"), inDashboard, List.of(), false);
+      rules.report("cold", Kind.REFUND_FAILED, -refund.pence() - paidPence, true);
+      rules.report("re_1", Kind.REFUND_ONLINE, paidPence, false);
 
       assertThat(rules.account().sold()).as("seed %d", seed).isEqualTo(before);
     }
@@ -80,7 +79,7 @@ class NettedTaxTest {
   }
 
   /** A part of four dishes is paid and refunded. Then the last dish is removed. */
-  private static PostingRules afterRefundAndRemoval(int seed, boolean netsTax) {
+  private static Level12Refunds afterRefundAndRemoval(int seed, boolean netsTax) {
     SplittableRandom random = new SplittableRandom(seed);
     long[] pence = new long[8];
     long pricesPence = 0;
@@ -90,8 +89,7 @@ class NettedTaxTest {
       pricesPence += pence[2 * line];
       pence[2 * line + 1] = SALES.percent().taxOn(pricesPence) - taxBefore;
     }
-    PostingRules rules =
-        new PostingRules(Cause.undated("0"), goods(pence), CashRounding.to(null), 0, netsTax);
+    Level12Refunds rules = new Level12Refunds(goods(pence), netsTax);
     long paidPence = random.nextLong(1, pricesPence / 2);
     List<Transfer> paid = List.of(Transfer.payment(ONLINE, null, paidPence));
     rules.post(PostingRules.payment(Cause.undated("1"), paid, 0));

@@ -51,7 +51,7 @@ class PersonalKindsTest {
       end-session claim-delivery release-delivery adjust-reservation reserve-places pay-at-door
       start-telling take-action announce stop-mail note-export withdraw-invitation
       ask-erasure ask-retention advance-erasure erase-rows confirm-erasures
-      ask-provider compare-now follow-account follow-order mark-repaid record-early-sale note-case note-comparison note-statement
+      ask-provider compare-now follow-account follow-order mark-repaid settle-payment record-early-sale note-case note-comparison note-statement
       issue-credit-notes hand-in-cash move-till-cash cash-up-day
       tick-off issue-voucher end-voucher change-settings raise-level retire-process set-catalogue
       add-webhook switch-webhook test-webhook resend-delivery set-address-exceptions

@@ -98,7 +98,18 @@ class PaymentStateTest {
     return new PaymentState(
         true,
         new Payment(
-            ORDER, "r", null, null, heldAtMillis, endedAtMillis, null, List.of(), 0, null, null),
+            ORDER,
+            "r",
+            null,
+            null,
+            heldAtMillis,
+            endedAtMillis,
+            null,
+            List.of(),
+            0,
+            null,
+            null,
+            null),
         1,
         null,
         0);

@@ -77,7 +77,15 @@ class PostingSequenceTest {
   private static MoneyJournal.Item refundAfter(List<OrderProgress.Event> events) {
     List<Long> seen = events.stream().map(PostingSequence::nameOf).toList();
     return new MoneyJournal.Item(
-        MoneyJournal.Kind.REFUND_ONLINE, "auto-1", 307, 0L, List.of(), seen, null, false);
+        MoneyJournal.Kind.REFUND_ONLINE,
+        "auto-1",
+        307,
+        0L,
+        List.of(),
+        seen,
+        null,
+        false,
+        List.of());
   }
 
   private static OrderProgress.Event event(long id, long lamport, OrderEvent operation) {

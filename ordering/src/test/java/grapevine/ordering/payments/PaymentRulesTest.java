@@ -334,7 +334,7 @@ class PaymentRulesTest {
   }
 
   @Test
-  void the_reconciliation_finds_a_debt_that_level_eight_left_too_high() {
+  void a_debt_that_level_eight_left_too_high_goes_to_a_manager_at_level_13() {
     new RaiseFeatureLevel(8).decide(state);
     take();
     Refunded failed = fail("a", 2000);
@@ -342,10 +342,15 @@ class PaymentRulesTest {
     assertThat(Json.text(book())).doesNotContain("failedPence");
 
     new RaiseFeatureLevel(9).decide(state);
-    assertThat(compared(IN_DASHBOARD)).contains(PaymentIssue.Kind.REFUND_DIFFERED);
+
     tell(Stage.TAKEN, failed, IN_DASHBOARD);
 
     assertThat(issues()).containsExactly("OWED/a/1800", "REFUND_COVERED/a/200");
+
+    new RaiseFeatureLevel(13).decide(state);
+    tell(Stage.TAKEN, failed, IN_DASHBOARD);
+
+    assertThat(issues()).containsExactly("SURPRISE//0");
     assertThat(compared(IN_DASHBOARD)).isEmpty();
   }
 

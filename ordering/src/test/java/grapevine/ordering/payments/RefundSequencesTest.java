@@ -147,7 +147,11 @@ class RefundSequencesTest {
                       new PaymentIssue(
                           PaymentIssue.Kind.OVER_REFUNDED, null, backPence - PAID, null, totals)));
       if (book().refunds().stream()
-          .anyMatch(it -> it.state() != State.BY_HAND && it.coveredPence() > 0)) {
+          .anyMatch(
+              it ->
+                  it.state() != State.BY_HAND
+                      && it.failedPence() != null
+                      && it.failedPence() > it.countedPence())) {
         assertThat(backPence + askedPence)
             .as("a debt falls no further than it must")
             .isGreaterThanOrEqualTo(PAID);

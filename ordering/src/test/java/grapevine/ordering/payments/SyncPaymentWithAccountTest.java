@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.ForcedStorageSchema;
 import grapevine.ordering.MapForcedState;
+import grapevine.ordering.migration.OldPayments;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.AttemptResult;
 import grapevine.ordering.payments.ProviderStatus.Stage;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The forced side of today's rule. {@code CardSearchTest} checks the amounts. */
+/** The forced side of the account rule, at feature level 12. */
 @NullMarked
 class SyncPaymentWithAccountTest {
   private static final String ORDER = DerivedIds.orderId(new Hash128(1, 2));
@@ -30,8 +30,7 @@ class SyncPaymentWithAccountTest {
   private final ForcedState state = new MapForcedState(new TreeMap<>());
 
   SyncPaymentWithAccountTest() {
-    state.keep(
-        ForcedStorageSchema.levelKey(), new ForcedStorageSchema.LevelFact(FeatureLevel.KNOWN));
+    state.keep(ForcedStorageSchema.levelKey(), new ForcedStorageSchema.LevelFact(12));
   }
 
   @Test
@@ -97,7 +96,7 @@ class SyncPaymentWithAccountTest {
     Payment later = payment().plusAutomaticRefund(1000, false, 1).plusAutomaticRefund(970, true, 1);
 
     assertThat(later.refunds())
-        .map(later::keyOf)
+        .map(refund -> OldPayments.keyOf(later, refund))
         .containsExactly("auto-1", "re_1", "auto-1", "auto-3");
   }
 

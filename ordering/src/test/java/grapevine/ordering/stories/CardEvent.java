@@ -32,7 +32,11 @@ enum CardEvent {
   STOPPED_REFUND_IS_MADE(Kind.STRIPE_REFUNDS, "Stripe makes a stopped refund all the same"),
   REFUND_FAILS(Kind.STRIPE_UNDOES, "the newest refund fails at Stripe"),
   REFUND_IS_CANCELLED(Kind.STRIPE_UNDOES, "the oldest refund is cancelled at Stripe"),
-  REPAY(Kind.REPAYMENT, "staff repay a failed refund");
+  REPAY(Kind.REPAYMENT, "staff repay a failed refund"),
+  SETTLE(Kind.SETTLEMENT, "a manager settles the surprise by the first choice, through Stripe"),
+  SETTLE_OTHERWISE(Kind.SETTLEMENT, "a manager settles the surprise by the last choice, in cash"),
+  UPGRADE(Kind.UPGRADE, "the upgrade is finished"),
+  OLD_RECORDS_ARE_SEARCHED(Kind.UPGRADE, "the reconciliation searches the older records");
 
   /** A search can cap how often the events of one kind happen in a story. */
   enum Kind {
@@ -49,7 +53,9 @@ enum CardEvent {
     EXPIRY,
     STRIPE_REFUNDS,
     STRIPE_UNDOES,
-    REPAYMENT
+    REPAYMENT,
+    SETTLEMENT,
+    UPGRADE
   }
 
   final Kind kind;

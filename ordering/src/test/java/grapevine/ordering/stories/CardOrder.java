@@ -53,6 +53,8 @@ final class CardOrder implements ForcedState {
   /** Whether the outbox has to call Stripe. */
   boolean needsStripe;
 
+  int level = FeatureLevel.KNOWN;
+
   private @Nullable OrderAccount account;
 
   CardOrder(OrderProgress progress) {
@@ -64,6 +66,7 @@ final class CardOrder implements ForcedState {
     copy.journal = journal;
     copy.needsStripe = needsStripe;
     copy.account = account;
+    copy.level = level;
     return copy;
   }
 
@@ -102,7 +105,9 @@ final class CardOrder implements ForcedState {
 
   /** The update with which the payment record would now follow the order; null if it has. */
   @Nullable ForcedOperation nextSync() {
-    return progress.isPaymentBehind() ? OrdersNeedingPaymentSync.update(account(), NOW) : null;
+    return progress.isPaymentBehind()
+        ? OrdersNeedingPaymentSync.update(account(), level(), NOW)
+        : null;
   }
 
   /** Makes the calls that the payment record asks for, and returns the update that reports them. */
@@ -136,7 +141,7 @@ final class CardOrder implements ForcedState {
 
   @Override
   public int level() {
-    return FeatureLevel.KNOWN;
+    return level;
   }
 
   @Override

@@ -1,15 +1,17 @@
 package grapevine.ordering.stories;
 
 import grapevine.ordering.books.Balance;
-import grapevine.ordering.books.ReportedPaymentMethod;
-import grapevine.ordering.books.Sale;
+import grapevine.ordering.books.Entry;
+import grapevine.ordering.books.EntryKind;
+import grapevine.ordering.books.Transfer;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.Refund;
-import grapevine.ordering.stories.Customer.Promise;
+import grapevine.ordering.payments.Refund.State;
 import java.math.BigDecimal;
-import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +23,7 @@ final class CardRules {
   private CardRules() {}
 
   /**
-   * Tells the customer what an update has charged, promised or taken back. Nothing that goes back
+   * Tells the customer what an update of the outbox has charged or promised. Nothing that goes back
    * by itself may leave them paying less than the price.
    */
   static @Nullable String follow(Customer customer, Payment before, Payment now) {
@@ -29,88 +31,73 @@ final class CardRules {
     customer.cardPence = isHeld && now.decision() == null ? customer.cardPence : now.takePence();
     boolean hasGivenBack =
         isHeld && before.decision() == null && customer.cardPence < now.checkout().pence();
-    // Refunds that shrink go first, so that those that grow can keep their promises.
-    Promise broken = Promise.NONE;
-    Comparator<Refund> shrunkFirst =
-        Comparator.<Refund, Boolean>comparing(it -> it.countedPence() > 0)
-            .thenComparing(it -> it.countedPence() >= countedPence(it.id(), before));
-    for (Refund refund : now.refunds().stream().sorted(shrunkFirst).toList()) {
-      if (!isOfCard(refund) || !hasOtherAmount(refund, before)) {
-        continue;
+    for (Refund refund : added(before, now)) {
+      if (refund.isAutomatic() && now.isUnsettled()) {
+        return "An automatic refund is decided while a surprise is unsettled.";
+      } else if (refund.isAutomatic()) {
+        customer.promisedPence += refund.pence();
+        hasGivenBack = true;
+      } else if (isLoneRefund(before, now)) {
+        customer.getBack(refund.pence(), 0, false);
       }
-      for (Customer.Back back : customer.refunds) {
-        if (back.id().equals(refund.id())) {
-          broken = broken.plus(customer.lose(back, refund.failedPence() != null));
-        }
-      }
-      // A refund that comes back after it was stopped is a surprise, like one from the dashboard.
-      boolean isNewAutomatic =
-          refund.isAutomatic()
-              && before.refunds().stream().noneMatch(it -> it.id().equals(refund.id()));
-      long pence = refund.countedPence();
-      if (isNewAutomatic) {
-        customer.getBack(refund.id(), pence, 0, false, new Promise(pence, 0));
-      } else if (pence > 0) {
-        boolean isWhole = refund.failedPence() == null || refund.failedPence() == pence;
-        Promise kept = customer.keep(refund.id(), pence, isWhole, broken);
-        broken = broken.minus(kept);
-        customer.getBack(refund.id(), pence, 0, false, kept);
-      }
-      hasGivenBack |= isNewAutomatic;
     }
     long missingPence = -customer.overpaidPence();
-    if (!hasGivenBack || missingPence <= 0 || customer.paysAtDoor || customer.isCancelled) {
-      return null;
-    }
-    return "The card gets " + amount(missingPence) + " too much back.";
+    boolean isRight =
+        !hasGivenBack || missingPence <= 0 || customer.paysAtDoor || customer.isCancelled;
+    return isRight ? null : "The card gets " + amount(missingPence) + " too much back.";
   }
 
   /**
-   * Needs no model: if Stripe reports that as much goes back as before, or more, the customer owes
-   * the same and has the same receipts. If it is as much, they have also overpaid the same.
+   * Needs no model: only a lone refund in the dashboard changes the sale, or what is due for it.
    */
   static @Nullable String faultOfReport(CardOrder before, CardOrder now) {
-    long morePence =
-        now.payment().refundedPence(any -> true) - before.payment().refundedPence(any -> true);
-    if (morePence < 0
-        || now.payment().stage() != before.payment().stage()
-        // Most reports only confirm a refund, and the search is faster if it skips their accounts.
-        || now.payment().refunds().stream().noneMatch(it -> hasOtherAmount(it, before.payment()))
-        || stoppedRefundsByLine(now) > stoppedRefundsByLine(before)) {
+    Payment was = before.payment();
+    Payment is = now.payment();
+    // Most reports only confirm a refund, and the search is faster if it skips their accounts.
+    if (is.stage() != was.stage() || changed(was, is).isEmpty()) {
       return null;
     }
-    Balance was = before.account().balance();
-    Balance shown = now.account().balance();
-    if (shown.duePence() != was.duePence()) {
-      return "Stripe's report changes what is due from %s to %s."
-          .formatted(amount(was.duePence()), amount(shown.duePence()));
+    List<Refund> changed = changed(was, is);
+    boolean isLoneFailure =
+        changed.size() == 1
+            && added(was, is).isEmpty()
+            && isAlone(changed.get(0), was, is, Set.of(State.WANTED, State.FAILED));
+    if (isLoneRefund(was, is)) {
+      return is.isUnsettled() ? "A lone refund in the dashboard is a surprise." : null;
+    } else if (!is.isUnsettled() && !(isLoneFailure && changed.get(0).state() == State.FAILED)) {
+      return "Nobody is asked about a surprise.";
     }
-    if (morePence == 0 && shown.overpaidPence() != was.overpaidPence()) {
-      return "Stripe's report changes what is overpaid from %s to %s."
-          .formatted(amount(was.overpaidPence()), amount(shown.overpaidPence()));
-    }
-    boolean hasNewReceipt = now.account().receipts().size() > before.account().receipts().size();
-    return hasNewReceipt ? "Stripe's report of a refund issues a receipt." : null;
-  }
-
-  /** Needs no model: a refund in the dashboard that is cancelled at once leaves the sale alone. */
-  static @Nullable String faultOfUndoing(CardOrder before, CardOrder undone) {
-    long lostPence = soldPence(before) - soldPence(undone);
-    return lostPence == 0
-        ? null
-        : "If that refund is cancelled, the sale stays " + amount(lostPence) + " lower.";
+    boolean isSame =
+        papers(before).equals(papers(now))
+            && before.account().receipts().equals(now.account().receipts())
+            && before.account().rules().openPence() == now.account().rules().openPence();
+    return isSame ? null : "Stripe's report changes the sale.";
   }
 
   /** Nothing is late, and the outbox has nothing more to do. */
   static @Nullable String faultAtRest(Customer customer, CardOrder order, ProviderStatus stripe) {
-    long promisedPence = order.payment().refundedPence(it -> it.state() == Refund.State.DONE);
-    long sentPence = sentPence(stripe);
-    if (sentPence != promisedPence
-        || order.payment().refundedPence(it -> it.state() == Refund.State.WANTED) > 0) {
-      return "Stripe has sent " + amount(sentPence) + " back, which is not what the order lists.";
+    Payment payment = order.payment();
+    long owedPence = order.account().account().owedPence();
+    long backPence = sentPence(stripe) + payment.refundedPence(Refund::isRepaid);
+    if (sentPence(stripe) != payment.refundedPence(it -> it.state() == State.DONE)
+        || backPence + owedPence != customer.promisedPence) {
+      return "The customer has got "
+          + amount(backPence)
+          + " back, which is not what the books say.";
+    }
+    if (!payment.isUnsettled()
+        && owedPence != payment.refundedPence(it -> it.state() == State.FAILED)) {
+      return "Nobody is told of a debt of " + amount(owedPence) + ".";
+    }
+    Balance shown = order.account().balance();
+    long keptPence =
+        Math.min(customer.keptPence(), customer.cardPence + customer.doorPence - backPence);
+    if (shown.refundablePence() > Math.max(0, keptPence)) {
+      return "Staff can refund more than the customer has paid.";
     }
     boolean isEnded = customer.isCancelled || customer.paysAtDoor;
-    if (!isEnded && order.progress().status().compareTo(OrderStatus.READY) < 0) {
+    if (payment.isUnsettled()
+        || (!isEnded && order.progress().status().compareTo(OrderStatus.READY) < 0)) {
       return null;
     }
     if (stripe.stage() == ProviderStatus.Stage.HELD || stripe.takenPence() != customer.cardPence) {
@@ -118,48 +105,69 @@ final class CardRules {
     }
     long cardPence = customer.keptOnCardPence();
     long overpaidPence = customer.overpaidPence();
-    // Staff give back the money from the door, but not a tip or what replaced a stopped refund.
-    long byHandPence =
-        Math.min(customer.doorPence - customer.tipPence, overpaidPence - customer.withheldPence);
-    long surplusPence =
-        isEnded ? cardPence : Math.min(cardPence, overpaidPence - Math.max(0, byHandPence));
+    // Staff give back the money from the door, but not a tip.
+    long byHandPence = Math.max(0, customer.doorPence - customer.tipPence);
+    long surplusPence = isEnded ? cardPence : Math.min(cardPence, overpaidPence - byHandPence);
     if (surplusPence > 0) {
       return "The card is still charged " + amount(surplusPence) + " too much.";
     }
-    Balance shown = order.account().balance();
-    if (shown.overpaidPence() - shown.duePence() != overpaidPence) {
-      return "The order shows %s as overpaid, and not %s."
-          .formatted(amount(shown.overpaidPence() - shown.duePence()), amount(overpaidPence));
+    long shownPence = shown.overpaidPence() - shown.duePence();
+    return shownPence == overpaidPence
+        ? null
+        : "The order shows %s as overpaid, and not %s."
+            .formatted(amount(shownPence), amount(overpaidPence));
+  }
+
+  /** The credit notes add up to what has gone back, and the price is no more than the food's. */
+  static @Nullable String faultOfSettlement(Customer customer, CardOrder order, long duePence) {
+    long notesPence = 0;
+    for (Entry entry : order.account().account().entries()) {
+      notesPence += entry.credit() == null ? 0 : entry.credit().pence();
+      notesPence += entry.kind() == EntryKind.PAYMENT ? 0 : Transfer.sum(entry.transfers());
     }
-    if (shown.refundablePence() > Math.max(0, customer.keptPence())) {
-      return "Staff can refund more than the customer has paid.";
+    if (notesPence != 0 || customer.goodwillPence < 0) {
+      return "After the settlement, the credit notes or the price are wrong.";
     }
-    return null;
+    boolean isRight =
+        Math.max(0, -customer.overpaidPence()) == duePence
+            && order.account().balance().duePence() == duePence;
+    return isRight ? null : "Not " + amount(duePence) + " is due, as the manager was told.";
   }
 
-  private static boolean hasOtherAmount(Refund refund, Payment before) {
-    return refund.countedPence() != countedPence(refund.id(), before);
+  private static boolean isLoneRefund(Payment before, Payment now) {
+    List<Refund> added = added(before, now);
+    return added.size() == 1
+        && changed(before, now).size() == 1
+        && added.get(0).state() == State.DONE
+        && isAlone(added.get(0), before, now, Set.of(State.WANTED, State.FAILED, State.BY_HAND));
   }
 
-  /** Such a refund sells its dish again at the full price, which can be more than its amount. */
-  private static long stoppedRefundsByLine(CardOrder order) {
+  private static boolean isAlone(Refund refund, Payment before, Payment now, Set<State> others) {
+    return Payment.Surprises.NONE.equals(before.surprises())
+        && before.refunds().stream()
+            .filter(
+                it ->
+                    !it.id().equals(refund.id())
+                        && now.refund(it.id()).orElseThrow().state() != State.DONE)
+            .noneMatch(it -> others.contains(it.state()));
+  }
+
+  /** The refunds that are new, or have done anything but go from waiting to done. */
+  private static List<Refund> changed(Payment before, Payment now) {
+    return now.refunds().stream()
+        .filter(it -> !before.refunds().contains(it))
+        .filter(it -> it.state() != State.DONE || !before.refunds().contains(it.in(State.WANTED)))
+        .toList();
+  }
+
+  private static List<Refund> added(Payment before, Payment now) {
+    return now.refunds().subList(before.refunds().size(), now.refunds().size());
+  }
+
+  private static List<Entry> papers(CardOrder order) {
     return order.account().account().entries().stream()
-        .filter(entry -> entry.credit() != null && !entry.credit().lines().isEmpty())
-        .flatMap(entry -> entry.transfers().stream())
-        .filter(
-            transfer -> transfer.pence() > 0 && transfer.method() == ReportedPaymentMethod.ONLINE)
-        .count();
-  }
-
-  private static long soldPence(CardOrder order) {
-    return order.account().account().entries().stream()
-        .flatMap(entry -> entry.sales().stream())
-        .mapToLong(Sale::grossPence)
-        .sum();
-  }
-
-  private static long countedPence(String refundId, Payment payment) {
-    return payment.refundedPence(it -> it.id().equals(refundId));
+        .filter(it -> !it.sales().isEmpty() || it.credit() != null)
+        .toList();
   }
 
   static long sentPence(ProviderStatus stripe) {
@@ -167,10 +175,6 @@ final class CardRules {
         .filter(it -> it.movesMoney())
         .mapToLong(it -> it.pence())
         .sum();
-  }
-
-  static boolean isOfCard(Refund refund) {
-    return refund.state() != Refund.State.BY_HAND || refund.failedPence() != null;
   }
 
   static String amount(long pence) {

@@ -3,13 +3,17 @@ package grapevine.ordering.stories;
 import static grapevine.ordering.stories.StoryShop.NOW;
 import static grapevine.ordering.stories.StoryShop.ORDER;
 import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.Operation;
 import grapevine.ordering.books.Balance;
 import grapevine.ordering.books.Entry;
+import grapevine.ordering.books.PostingRules;
 import grapevine.ordering.books.Sale;
+import grapevine.ordering.books.Settlement;
 import grapevine.ordering.books.Transfer;
 import grapevine.ordering.orders.ActorRole;
 import grapevine.ordering.orders.AmendOrder;
@@ -27,6 +31,7 @@ import grapevine.ordering.orders.PayAtDoor;
 import grapevine.ordering.orders.PaymentPart;
 import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.orders.RemoveOrderItems;
+import grapevine.ordering.orders.SettlementRules;
 import grapevine.ordering.payments.InMemoryPaymentProvider;
 import grapevine.ordering.payments.MarkRefundRepaid;
 import grapevine.ordering.payments.Payment;
@@ -37,10 +42,13 @@ import grapevine.ordering.payments.RecordProviderStatus;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.payments.RefundedLine;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -80,14 +88,22 @@ final class CardStory {
   /** The model without those updates. */
   private Customer beforeUnseen;
 
+  /** Whether the model copies the product, because older rules have made the books so far. */
+  private boolean isFromOlderRules;
+
+  /** The same story at feature level 12, while it is compared and has had no surprise. */
+  private @Nullable CardStory atLevel12;
+
   private @Nullable String fault;
 
   /** The order is accepted, and paid as the start says. */
-  CardStory(Start start, Rules rules) {
+  private CardStory(Start start, Rules rules) {
     StoryReplica replica = StoryShop.accept(start, rules);
     this.start = start;
     juice = Staff.amendment(replica, StoryShop.line(Dish.JUICE, 1));
     order = new CardOrder(replica.order().progress());
+    order.level = rules.level();
+    isFromOlderRules = rules != Rules.CURRENT;
     atStripe = replica.atStripe();
     events = List.of();
     customer = new Customer();
@@ -108,6 +124,28 @@ final class CardStory {
     lateUpdate = before.lateUpdate;
     unseen = before.unseen;
     beforeUnseen = before.beforeUnseen;
+    isFromOlderRules = before.isFromOlderRules;
+  }
+
+  static CardStory told(Rules rules, Start.Paying paying, CardEvent... events) {
+    return continued(
+        new CardStory(new Start(Start.Channel.WEBSITE, true, paying, 1, Dish.JUICE), rules),
+        events);
+  }
+
+  static CardStory besideLevel12(Start.Paying paying) {
+    CardStory story = told(Rules.CURRENT, paying);
+    story.atLevel12 = told(Rules.LEVEL_12, paying);
+    return story;
+  }
+
+  static CardStory continued(CardStory before, CardEvent... events) {
+    CardStory story = before;
+    for (CardEvent event : events) {
+      story = requireNonNull(story.then(event), event.words);
+      assertThat(story.fault()).as("%s", story).isNull();
+    }
+    return story;
   }
 
   /** Null if the event cannot happen now, or the product refuses it. */
@@ -118,16 +156,46 @@ final class CardStory {
         return null;
       }
       next.runOutbox();
-      if (next.delay == Delay.NOTHING) {
+      if (next.isFromOlderRules) {
+        next.copyBooksIntoModel();
+      }
+      if (next.delay == Delay.NOTHING && next.order.payment().surprises() != null) {
         next.report(CardRules.faultAtRest(next.customer, next.order, next.stripe()));
-        if (event == CardEvent.DASHBOARD_REFUND_MOST || event == CardEvent.DASHBOARD_REFUND_ALL) {
-          next.report(CardRules.faultOfUndoing(order, next.withNewestRefundCancelled()));
-        }
+      }
+      if (atLevel12 != null && !next.order.payment().isUnsettled()) {
+        next.atLevel12 = atLevel12.then(event);
+        boolean isSame = next.atLevel12 != null && next.atLevel12.books().equals(next.books());
+        next.report(isSame ? null : "Level 12 has other books.");
       }
       return next;
     } catch (RuntimeException failure) {
       throw new AssertionError(next.toString(), failure);
     }
+  }
+
+  /** Without the ids of the entries, which count the items of the journal. */
+  private List<Object> books() {
+    Stream<Object> postings =
+        entries().stream()
+            .map(it -> Arrays.asList(it.kind(), it.sales(), it.transfers(), it.credit()));
+    return List.of(postings.toList(), balance(), receipts());
+  }
+
+  /** A cancelled order hides its price, so the model goes on copying until the order reopens. */
+  private void copyBooksIntoModel() {
+    PostingRules rules = order.account().rules();
+    Payment payment = order.payment();
+    boolean isOpenHold = payment.stage() == ProviderStatus.Stage.HELD && payment.decision() == null;
+    customer.cardPence = isOpenHold ? payment.heldPence() : payment.takePence();
+    customer.promisedPence = customer.cardPence - rules.onlinePence();
+    customer.doorPence = rules.paidAtDoorPence();
+    setPriceInModel(rules.account().sold().totalPence());
+    isFromOlderRules = payment.surprises() == null || customer.isCancelled || lateUpdate != null;
+  }
+
+  private void setPriceInModel(long pence) {
+    customer.setPrice(
+        pence, customer.colas - order.account().rules().refundablePortions(COLA_LINE));
   }
 
   List<CardEvent> events() {
@@ -163,6 +231,7 @@ final class CardStory {
         mix(key, String.valueOf(payment.decision()).hashCode(), payment.stage().name().hashCode());
     key = mix(key, stripe().stage().name().hashCode(), stripe().takenPence());
     key = mix(key, lateUpdate == null ? 0 : lateUpdateKey());
+    key = mix(key, order.level, Objects.hashCode(payment.surprises()), isFromOlderRules ? 1 : 0);
     for (Refund refund : payment.refunds()) {
       key = mix(key, refund.id().hashCode(), refund.pence(), refund.state().name().hashCode());
     }
@@ -212,6 +281,10 @@ final class CardStory {
       case REFUND_FAILS -> endRefund(sentRefunds().size() - 1, Refund.State.FAILED);
       case REFUND_IS_CANCELLED -> endRefund(0, Refund.State.CANCELLED);
       case REPAY -> repay();
+      case SETTLE -> settle(true);
+      case SETTLE_OTHERWISE -> settle(false);
+      case UPGRADE -> upgrade();
+      case OLD_RECORDS_ARE_SEARCHED -> searchOldRecords();
     };
   }
 
@@ -299,15 +372,13 @@ final class CardStory {
     int known = order.payment().refunds().size();
     order.force(id, refund);
     unseen = List.of();
-    Optional<Refund> ofCard =
-        order.payment().refunds().stream().skip(known).filter(CardRules::isOfCard).findAny();
-    long ofCardPence = ofCard.map(Refund::pence).orElse(0L);
-    customer.getBack(
-        ofCard.map(Refund::id).orElse(""),
-        ofCardPence,
-        refund.pence() - ofCardPence,
-        lines != null,
-        Customer.Promise.NONE);
+    long ofCardPence =
+        order.payment().refunds().stream()
+            .skip(known)
+            .filter(it -> it.state() != Refund.State.BY_HAND || it.isRepaid())
+            .mapToLong(Refund::pence)
+            .sum();
+    customer.getBack(ofCardPence, refund.pence() - ofCardPence, lines != null);
     return true;
   }
 
@@ -343,6 +414,50 @@ final class CardStory {
     owed.ifPresent(it -> force(new MarkRefundRepaid(ORDER, it.id(), NOW)));
     unseen = stillUnseen;
     return owed.isPresent();
+  }
+
+  /** From now on, the customer is promised just what Stripe and staff have given back. */
+  private boolean settle(boolean byFirstChoice) {
+    List<Settlement.Outcome> choices = prepareSettlement(null, null).offer().choices();
+    if (choices.isEmpty()) {
+      return false;
+    }
+    Settlement.Outcome choice = choices.get(byFirstChoice ? 0 : choices.size() - 1);
+    PaymentMethod method = byFirstChoice ? PaymentMethod.ONLINE : PaymentMethod.CASH;
+    long backPence =
+        order
+            .payment()
+            .refundedPence(it -> it.isMade() || it.isRepaid() || it.state() == Refund.State.WANTED);
+    assertThat(
+            order.force(
+                nextId(), (ForcedOperation) prepareSettlement(choice.soldPence(), method).update()))
+        .isTrue();
+    unseen = List.of();
+    customer.promisedPence = backPence + choice.refundPence();
+    setPriceInModel(choice.soldPence());
+    report(CardRules.faultOfSettlement(customer, order, choice.duePence()));
+    return true;
+  }
+
+  private OrderQuery.PreparedSettlement prepareSettlement(
+      @Nullable Long soldPence, @Nullable PaymentMethod method) {
+    Payment.Surprises surprises = order.payment().surprises();
+    String id = "s" + (surprises == null ? 0 : surprises.settled());
+    return new SettlementRules(order.account())
+        .prepare(new OrderQuery.PrepareSettlement(Staff.QUERY, id, soldPence, method, NOW));
+  }
+
+  private boolean upgrade() {
+    boolean isPossible = order.level < FeatureLevel.KNOWN;
+    order.level = FeatureLevel.KNOWN;
+    return isPossible;
+  }
+
+  /** It finishes the upgrade first. */
+  private boolean searchOldRecords() {
+    upgrade();
+    return order.payment().surprises() == null
+        && order.force(nextId(), new RecordProviderStatus(ORDER, null, List.of(), false, NOW));
   }
 
   private boolean delay(Delay what) {
@@ -384,15 +499,8 @@ final class CardStory {
     return stripe().takenPence() - CardRules.sentPence(stripe());
   }
 
-  private CardOrder withNewestRefundCancelled() {
-    CardStory undone = new CardStory(this, CardEvent.REFUND_IS_CANCELLED);
-    undone.endRefund(sentRefunds().size() - 1, Refund.State.CANCELLED);
-    undone.runOutbox();
-    return undone.order;
-  }
-
   private boolean makeStoppedRefund(InMemoryPaymentProvider stripe) {
-    for (Refund stopped : refunds(it -> it.state() == Refund.State.STOPPED)) {
+    for (Refund stopped : refunds(it -> it.countedPence() == 0)) {
       if (stripe().refunds().stream().noneMatch(made -> made.id().equals(stopped.id()))) {
         try {
           stripe.refund(atStripe.checkout(), stripe(), stopped, stopped.id());
@@ -462,11 +570,15 @@ final class CardStory {
     Payment before = order.payment();
     long chargedPence = customer.cardPence;
     order.force(nextId(), update);
+    if (before.surprises() == null) {
+      return;
+    }
     // A late report is posted before the updates that it has missed, and can change their effect.
     if (update instanceof RecordProviderStatus && unseen.isEmpty()) {
       report(CardRules.faultOfReport(earlier, order));
     }
-    report(CardRules.follow(customer, before, order.payment()));
+    String found = CardRules.follow(customer, before, order.payment());
+    report(isFromOlderRules ? null : found);
     if (customer.cardPence != chargedPence || !before.refunds().equals(order.payment().refunds())) {
       unseen = List.of();
     }
@@ -533,19 +645,7 @@ final class CardStory {
 
   private static long keyOf(Customer it) {
     long key = mix(it.dishesPence, it.tipPence, it.goodwillPence, it.colas, it.refundedColas);
-    key =
-        mix(
-            key,
-            it.doorPence,
-            it.withheldPence,
-            it.blockedPence,
-            it.lostGoodwill.hashCode(),
-            it.paysAtDoor ? 1 : 0,
-            it.isCancelled ? 1 : 0);
-    for (Customer.Back refund : it.refunds) {
-      key = mix(key, refund.offPricePence(), refund.isForCola() ? 1 : 0);
-    }
-    return key;
+    return mix(key, it.doorPence, it.promisedPence, it.paysAtDoor ? 1 : 0, it.isCancelled ? 1 : 0);
   }
 
   private static long keyOf(Entry entry) {

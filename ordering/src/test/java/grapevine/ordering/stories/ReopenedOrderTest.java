@@ -9,7 +9,9 @@ import grapevine.ordering.orders.ActorRole;
 import grapevine.ordering.orders.HandOverRequest;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderReader;
+import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.Refund;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -23,7 +25,8 @@ class ReopenedOrderTest {
   private final StoryReplica replica = StoryShop.begin(START);
 
   @Test
-  void a_refund_that_is_cancelled_after_the_customer_has_paid_again_goes_back_by_itself() {
+  void
+      a_refund_that_is_cancelled_after_the_customer_has_paid_again_goes_back_when_a_manager_says_so() {
     long pricePence = replica.order().order().totalPence();
     command(OrderCommandKind.READY, ActorRole.RESTAURANT);
     command(OrderCommandKind.CANCEL, ActorRole.RESTAURANT);
@@ -35,6 +38,13 @@ class ReopenedOrderTest {
 
     replica.endNewestStripeRefund(Refund.State.CANCELLED);
 
+    assertThat(balance().owedPence()).isEqualTo(pricePence);
+    replica.force(
+        replica
+            .ask(
+                new OrderQuery.PrepareSettlement(Staff.QUERY, "s", null, PaymentMethod.ONLINE, NOW))
+            .update());
+    replica.runOutbox();
     assertThat(replica.stripePence()).isZero();
     assertThat(balance().collectedPence()).isEqualTo(pricePence);
     assertThat(balance().overpaidPence()).isZero();

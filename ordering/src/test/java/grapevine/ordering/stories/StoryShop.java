@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.region.Region;
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.OpeningHours;
@@ -72,11 +71,11 @@ final class StoryShop {
   /** The same before the cooking. */
   static StoryReplica accept(Start start, Rules rules) {
     StoryReplica replica = new StoryReplica();
-    replica.force(RaiseFeatureLevel.ofNewCluster(FeatureLevel.KNOWN, false));
+    replica.force(RaiseFeatureLevel.ofNewCluster(rules.level(), false));
     open(replica, start);
     PlaceOrder order = order(replica, start, rules);
     replica.make(CALL_ID.toCallId(), order);
-    if (rules == Rules.RELEASED) {
+    if (rules == Rules.LEVEL_11) {
       replica.force(
           new SyncPaymentWithOrder(order.restaurantId(), order.checkout(), null, 0, null, NOW));
     }
@@ -235,7 +234,7 @@ final class StoryShop {
                 null,
                 null)
             .withCurrentRules();
-    if (rules == Rules.CURRENT) {
+    if (rules != Rules.LEVEL_11) {
       return terms;
     }
     String released = Json.text(terms).replace(",\"booksLevel\":12", "");

@@ -175,6 +175,10 @@ record PaymentProblemsApi(ClusterEndpointWrapper calls, OperatorPermissions oper
       throw ProblemCode.NOT_ALLOWED.refused(
           "The customer is owed this money. Pay it back, and mark the refund as repaid.");
     }
+    if (body.caseId().startsWith(PaymentIssue.Kind.SURPRISE + "/")) {
+      throw ProblemCode.NOT_ALLOWED.refused(
+          "Settle this payment instead. Its automatic refunds wait for that.");
+    }
     ResolvePaymentIssue tick =
         new ResolvePaymentIssue(PathIds.order(body.orderId()), body.caseId(), restaurantId);
     return call.force(call.callId(), call.requestHash(body), tick)

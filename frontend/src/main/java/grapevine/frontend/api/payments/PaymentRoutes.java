@@ -24,6 +24,7 @@ public final class PaymentRoutes {
     CardHoldCheckDeduplicator holds = new CardHoldCheckDeduplicator();
     new AwaitingPaymentApi(calls, holds, screening).addTo(router);
     new CorrectionApi(calls, new PinCheck(new GuestIdSigner(key))).addTo(router);
+    new SurpriseApi(calls).addTo(router);
     new StripeEventApi(calls, events, key.secretBox(), key.clusterId(), holds).addTo(router);
   }
 }

@@ -1,5 +1,6 @@
-package grapevine.ordering.books;
+package grapevine.ordering.migration;
 
+import grapevine.ordering.books.SaleParts;
 import java.util.HashMap;
 import java.util.Map;
 

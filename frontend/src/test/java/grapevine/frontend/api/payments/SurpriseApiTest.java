@@ -1,0 +1,274 @@
+package grapevine.frontend.api.payments;
+
+import static grapevine.frontend.fake.Shop.done;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.frontend.fake.FakeCluster;
+import grapevine.frontend.fake.OnlinePayments;
+import grapevine.frontend.fake.Person;
+import grapevine.frontend.fake.RunningFrontEnd;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.PayAtDoor;
+import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.payments.Refund;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** A report from Stripe that nobody has asked for changes no sale until a manager settles it. */
+@NullMarked
+class SurpriseApiTest {
+  private static final String ISSUES = "/v1/restaurants/vine/money-cases";
+  private static final long PENCE = 2035;
+
+  @RegisterExtension final RunningFrontEnd frontEnd = new RunningFrontEnd(OnlinePayments.ACCESS);
+
+  private OnlinePayments payments;
+  private Person ann;
+  private String id = "";
+
+  @BeforeEach
+  void open() {
+    payments = new OnlinePayments(frontEnd);
+    ann = Person.guest(frontEnd);
+    owner();
+    frontEnd.cluster().give(FakeCluster.RESTAURANT, "owner");
+  }
+
+  @Test
+  void a_lone_refund_in_the_dashboard_lowers_the_price_by_itself() {
+    charge();
+
+    refundInDashboard(300);
+
+    assertThat(issues()).isEmpty();
+    assertThat(offer().path("soldPence").asLong()).isEqualTo(PENCE - 300);
+    assertThat(offer().path("choices")).isEmpty();
+  }
+
+  @Test
+  void a_cancelled_refund_stays_owed_and_is_sent_again_under_its_credit_note() {
+    charge();
+    end(refund("'pence':400"), Refund.State.CANCELLED);
+
+    assertThat(issues()).containsExactly("SURPRISE");
+    assertThat(order().path("owedPence").asLong()).isEqualTo(400);
+    assertThat(order().at("/payment/unsettled").asBoolean()).isTrue();
+    assertThat(choices()).containsExactly("1635 400 0", "2035 0 0");
+
+    settle(0, "ONLINE");
+
+    assertThat(issues()).isEmpty();
+    assertThat(sentPence()).isEqualTo(400);
+    assertThat(order().has("owedPence")).isFalse();
+    assertThat(notes()).containsExactly("400");
+    assertThat(operator().ids("/v1/record?kind=PAYMENT_SETTLED")).hasSize(1);
+  }
+
+  @Test
+  void a_withdrawn_credit_note_sells_its_dish_again() {
+    charge();
+    JsonNode lines = creditNotes().path("refundableLines");
+    end(refund("'lines':[{'line':0,'quantity':1}]"), Refund.State.CANCELLED);
+    long pence = offer().path("owedPence").asLong();
+
+    settle(1, "ONLINE");
+
+    assertThat(sentPence()).isZero();
+    assertThat(notes()).containsExactly("" + pence, "-" + pence);
+    assertThat(creditNotes().path("refundableLines")).isEqualTo(lines);
+    assertThat(offer().path("soldPence").asLong()).isEqualTo(PENCE);
+  }
+
+  @Test
+  void a_refund_in_the_dashboard_that_pays_a_failed_one_lowers_the_price_only_once() {
+    charge();
+    end(refund("'pence':400"), Refund.State.FAILED);
+    assertThat(issues()).containsExactly("OWED");
+
+    refundInDashboard(400);
+
+    assertThat(issues()).containsExactly("SURPRISE");
+    assertThat(order().has("owedPence")).isFalse();
+    assertThat(choices()).containsExactly("1635 0 0");
+    settle(0, "ONLINE");
+    assertThat(issues()).isEmpty();
+    assertThat(notes()).containsExactly("400");
+  }
+
+  @Test
+  void money_that_went_back_twice_is_a_lower_price_or_is_due() {
+    charge();
+    refund("'pence':400,'method':'CASH'");
+
+    refundInDashboard(400);
+
+    assertThat(order().at("/balance/duePence").asLong()).isZero();
+    assertThat(order().at("/balance/refundablePence").asLong()).isEqualTo(PENCE - 800);
+    assertThat(choices()).containsExactly("1235 0 0", "1635 0 400");
+    settle(0, "ONLINE");
+    assertThat(notes()).containsExactly("400", "400");
+  }
+
+  @Test
+  void automatic_refunds_wait_for_the_settlement_but_those_of_managers_do_not() {
+    charge();
+    end(refund("'pence':400"), Refund.State.CANCELLED);
+
+    refund("'pence':100");
+    frontEnd.cluster().make(new PayAtDoor(id, PaymentMethod.CASH, frontEnd.nowMillis()));
+    payments.run();
+
+    assertThat(sentPence()).isEqualTo(100);
+    settle(0, "ONLINE");
+    assertThat(sentPence()).isEqualTo(PENCE);
+  }
+
+  @Test
+  void a_refund_that_waits_is_held_back_when_stripe_has_an_unknown_one() {
+    charge();
+    payments.provider().refundAtProvider(payments.statement(id).checkoutId(), 300);
+
+    refund("'pence':500");
+
+    assertThat(sentPence()).isEqualTo(300);
+    assertThat(choices()).containsExactly("1535 200 0", "1735 0 0");
+    settle(0, "CASH");
+    assertThat(sentPence()).isEqualTo(300);
+    assertThat(order().at("/balance/refundedPence").asLong()).isEqualTo(500);
+  }
+
+  @Test
+  void a_choice_whose_amounts_no_longer_hold_is_refused_and_a_retry_counts_once() {
+    charge();
+    end(refund("'pence':400"), Refund.State.CANCELLED);
+    String outdated = body(0, "ONLINE");
+    refundInDashboard(100);
+
+    assertThat(owner().post(path(), outdated).refusal()).isEqualTo("409 ORDER_CHANGED");
+
+    String body = body(0, "ONLINE");
+    String[] headers = {
+      "Authorization", frontEnd.bearer("owner", Role.RESTAURANT), "Idempotency-Key", "settle-once"
+    };
+    done(frontEnd.post(path(), body, headers));
+    done(frontEnd.post(path(), body, headers));
+    payments.run();
+    assertThat(sentPence()).isEqualTo(400);
+    assertThat(owner().post(path(), body).refusal()).isEqualTo("409 ORDER_CHANGED");
+  }
+
+  @Test
+  void only_managers_see_or_settle_a_surprise_and_nobody_ticks_it_off() {
+    charge();
+    end(refund("'pence':400"), Refund.State.CANCELLED);
+    Person stranger = Person.account(frontEnd, "stranger", Role.RESTAURANT);
+
+    assertThat(ann.get(path()).refusal()).isEqualTo("401 LOGIN_REQUIRED");
+    assertThat(stranger.post(path(), body(1, "ONLINE")).status()).isEqualTo(404);
+    String tick = "{'orderId':'" + id + "','caseId':'SURPRISE//0'}";
+    assertThat(operator().post(ISSUES + "/tick-off", tick).refusal()).isEqualTo("403 NOT_ALLOWED");
+  }
+
+  @Test
+  void a_manager_can_name_any_price_up_to_that_of_the_dishes() {
+    charge();
+    refund("'pence':100");
+    end(refund("'pence':400"), Refund.State.CANCELLED);
+
+    JsonNode choice = done(owner().get(path() + "?soldPence=9999")).at("/choices/0");
+    done(owner().post(path(), choice.toString()));
+
+    assertThat(choice.path("soldPence").asLong()).isEqualTo(PENCE);
+    assertThat(order().at("/balance/duePence").asLong()).isEqualTo(100);
+    assertThat(notes()).containsExactly("100", "400", "-400");
+  }
+
+  private void charge() {
+    id = payments.held(ann);
+    frontEnd.cluster().move(id, OrderStatus.READY);
+    payments.run();
+  }
+
+  /** Returns the refund's id. */
+  private String refund(String fields) {
+    JsonNode refunds =
+        done(owner().post("/v1/orders/" + id + "/refunds", "{" + fields + ",'reason':'Cold'}"))
+            .at("/payment/refunds");
+    payments.run();
+    return refunds.get(refunds.size() - 1).path("id").asText();
+  }
+
+  private void end(String refundId, Refund.State state) {
+    payments.provider().endRefund(payments.statement(id).checkoutId(), refundId, state);
+    payments.ask(id);
+  }
+
+  private void refundInDashboard(long pence) {
+    payments.provider().refundAtProvider(payments.statement(id).checkoutId(), pence);
+    payments.ask(id);
+  }
+
+  private void settle(int choice, String method) {
+    done(owner().post(path(), body(choice, method)));
+    payments.run();
+  }
+
+  private String body(int choice, String method) {
+    return ((ObjectNode) offer().path("choices").get(choice)).put("method", method).toString();
+  }
+
+  /** Each with its price, its refund and what is due. */
+  private List<String> choices() {
+    List<String> choices = new ArrayList<>();
+    for (JsonNode it : offer().path("choices")) {
+      choices.add(it.path("soldPence") + " " + it.path("refundPence") + " " + it.path("duePence"));
+    }
+    return choices;
+  }
+
+  private long sentPence() {
+    return payments.statement(id).refunds().stream()
+        .filter(it -> it.movesMoney())
+        .mapToLong(it -> it.pence())
+        .sum();
+  }
+
+  private List<String> notes() {
+    return creditNotes().path("items").findValuesAsText("totalPence");
+  }
+
+  private JsonNode creditNotes() {
+    return done(owner().get("/v1/orders/" + id + "/credit-notes"));
+  }
+
+  private List<String> issues() {
+    return done(owner().get(ISSUES)).findValuesAsText("kind");
+  }
+
+  private JsonNode offer() {
+    return done(owner().get(path()));
+  }
+
+  private JsonNode order() {
+    return done(owner().get("/v1/orders/" + id));
+  }
+
+  private String path() {
+    return "/v1/orders/" + id + "/settlement";
+  }
+
+  private Person owner() {
+    return Person.account(frontEnd, "owner", Role.RESTAURANT);
+  }
+
+  private Person operator() {
+    return Person.withCredential(frontEnd);
+  }
+}

@@ -1,0 +1,118 @@
+package grapevine.ordering.books;
+
+import static grapevine.ordering.books.ReportedPaymentMethod.ONLINE;
+import static grapevine.ordering.books.ReportedPaymentMethod.UNPAID;
+
+import grapevine.ordering.books.Entry.Cause;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What follows when a manager settles a surprise from the provider by naming the order's price.
+ * Afterwards nothing is owed: what the customer has really paid beyond that price goes back, and
+ * what they have paid less is due. It changes no account.
+ */
+@NullMarked
+public final class Settlement {
+  /**
+   * @param soldPence the order's price
+   * @param refundPence what goes back to the customer now
+   * @param duePence what the customer still has to pay
+   */
+  public record Outcome(long soldPence, long refundPence, long duePence) {}
+
+  private final PostingRules rules;
+  private final Account account;
+
+  /** The credit notes that a higher price withdraws, in full or in part. */
+  private final List<Credit> withdrawn = new ArrayList<>();
+
+  private final SaleParts sold;
+
+  /**
+   * @param unpaidRefunds the ids of the refunds that the provider has not paid
+   * @param pricePence is cut to the price of what the order contains
+   */
+  public Settlement(PostingRules rules, Set<String> unpaidRefunds, long pricePence) {
+    this.rules = rules;
+    account = rules.account();
+    SaleParts before = account.sold();
+    // A lower price spares the dishes that nobody has paid for yet.
+    SaleParts paidFor = before.minus(rules.unpaid(before, rules.openPence()));
+    SaleParts wanted = before.minus(paidFor.share(before.totalPence() - pricePence));
+    Map<Integer, Integer> refundedPortions = new TreeMap<>(rules.refundedPortions);
+    for (Entry refund : withdrawable(unpaidRefunds)) {
+      SaleParts back =
+          SaleParts.of(refund.sales()).negated().share(pricePence - wanted.totalPence());
+      if (back.totalPence() > 0) {
+        wanted = wanted.plus(back);
+        Credit note = Objects.requireNonNull(refund.credit());
+        withdrawn.add(note);
+        PostingRules.countPortions(refundedPortions, note.lines(), -1);
+      }
+    }
+    boolean stays = rules.isCancelled() || pricePence == before.totalPence();
+    sold = stays ? before : wanted.within(rules.goodsWithout(refundedPortions), pricePence);
+  }
+
+  public Outcome outcome() {
+    long openPence = sold.totalPence() - Math.max(0, rules.paidPence(account.owedPence()));
+    long onlinePence = account.leftOf(ONLINE) + account.owedPence();
+    return new Outcome(
+        sold.totalPence(), rules.onlineShareOf(-openPence, onlinePence), Math.max(0, openPence));
+  }
+
+  /**
+   * Earlier credit notes stand for the money that is paid again, so the new note has only the rest.
+   *
+   * @param method how the money goes back
+   */
+  public Entry entry(Cause cause, ReportedPaymentMethod method) {
+    long refundPence = outcome().refundPence();
+    List<Transfer> transfers =
+        Stream.of(
+                Transfer.returning(ONLINE, UNPAID, -account.owedPence()),
+                Transfer.returning(ONLINE, method, refundPence))
+            .filter(it -> it.pence() != 0)
+            .toList();
+    SaleParts offSale = account.sold().minus(sold);
+    long pence = refundPence - account.owedPence();
+    Credit note =
+        rules.credit(
+            pence,
+            withdrawn.stream().flatMap(it -> it.lines().stream()).toList(),
+            rules.credited(offSale, pence),
+            withdrawn.isEmpty() ? null : withdrawn.get(0).number());
+    List<Sale> sales = account.sold().postings(offSale.negated());
+    boolean needsNote = pence != 0 || !sales.isEmpty();
+    return new Entry(cause, EntryKind.SETTLEMENT, sales, transfers, needsNote ? note : null);
+  }
+
+  /** The entries of these refunds whose notes stand. The one that has failed last comes first. */
+  private List<Entry> withdrawable(Set<String> refundIds) {
+    List<Entry> notes = account.entries().stream().filter(it -> it.credit() != null).toList();
+    List<Entry> found = new ArrayList<>();
+    for (Entry failure : account.entries()) {
+      String id = failure.cause().refundId();
+      if (failure.kind() == EntryKind.REFUND_FAILED && refundIds.contains(id)) {
+        notes.stream()
+            .filter(
+                it -> it.kind() == EntryKind.REFUND && Objects.equals(id, it.cause().refundId()))
+            .filter(it -> notes.stream().noneMatch(other -> reverses(other, it)))
+            .forEach(it -> found.add(0, it));
+      }
+    }
+    return found.stream().distinct().toList();
+  }
+
+  private static boolean reverses(Entry entry, Entry other) {
+    Integer number = Objects.requireNonNull(other.credit()).number();
+    return number.equals(Objects.requireNonNull(entry.credit()).reverses());
+  }
+}

@@ -1,0 +1,127 @@
+package grapevine.ordering.migration;
+
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.payments.MoneyJournal;
+import grapevine.ordering.payments.MoneyJournal.Item;
+import grapevine.ordering.payments.Payment;
+import grapevine.ordering.payments.PaymentIssue;
+import grapevine.ordering.payments.PaymentIssue.Kind;
+import grapevine.ordering.payments.Refund;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Brings a payment record from below feature level 13 under today's rules, with its first update at
+ * that level. Its journal keeps its reading. If that reading had to guess what a report meant, the
+ * record gets an unsettled surprise, so that a manager can put the books right.
+ */
+@NullMarked
+public final class OldPayments {
+  private OldPayments() {}
+
+  /** Below level 13, it returns the record as it is. */
+  public static Payment current(Payment stored, ForcedState state) {
+    if (stored.surprises() != null || !OldMoneyDecisions.leavesSurprisesToPeople(state.level())) {
+      return stored;
+    }
+    Payment payment = stored.with(stored.refunds(), Payment.Surprises.NONE);
+    return mayBeGuessed(stored) && isGuessed(stored, MoneyJournal.in(state, stored.orderId()))
+        ? payment.surprised()
+        : payment;
+  }
+
+  /** Below level 13, a record that was opened without the account rule keeps its own. */
+  public static boolean mayFollowAccount(Optional<Payment> known, ForcedState state) {
+    return OldMoneyDecisions.leavesSurprisesToPeople(state.level())
+        || known.filter(it -> it.checkout() != null && !it.hasAccountRule()).isEmpty();
+  }
+
+  /** Whether an update of this record could find a surprise in its history. */
+  public static boolean mayBeGuessed(Payment payment) {
+    return payment.surprises() == null
+        && payment.checkout() != null
+        && !payment.refunds().isEmpty();
+  }
+
+  /**
+   * The id from which a refund's idempotency key is made. Under the account rule, an automatic
+   * refund that replaces stopped ones has the key of the first of them. Its call may still be under
+   * way, and the provider then makes only one of the two.
+   */
+  public static String keyOf(Payment payment, Refund refund) {
+    String firstStopped = null;
+    for (Refund earlier : payment.refunds().subList(0, payment.refunds().indexOf(refund))) {
+      if (earlier.isAutomatic() && earlier.state() != Refund.State.STOPPED) {
+        firstStopped = null;
+      } else if (earlier.isAutomatic() && firstStopped == null) {
+        firstStopped = earlier.id();
+      }
+    }
+    return payment.hasAccountRule() && refund.isAutomatic() && firstStopped != null
+        ? firstStopped
+        : refund.id();
+  }
+
+  /** The issue that an older record has for this refund instead of a surprise. */
+  public static Optional<PaymentIssue> issueOf(Refund refund) {
+    return refund.state() == Refund.State.STOPPED && !refund.isAutomatic()
+        ? Optional.of(new PaymentIssue(Kind.REFUND_STOPPED, refund.id(), refund.pence(), null))
+        : Optional.empty();
+  }
+
+  /** The same for refunds that cover failed ones, or go beyond the payment. */
+  public static List<PaymentIssue> overlapsOf(Payment payment) {
+    PaymentIssue.Totals totals =
+        new PaymentIssue.Totals(
+            payment.takePence(),
+            payment.refundedPence(Refund::isMade),
+            payment.refundedPence(Refund::isRepaid));
+    List<PaymentIssue> issues = new ArrayList<>();
+    for (Refund refund : payment.refunds()) {
+      long coveredPence = FailedRefunds.coveredPence(refund);
+      if (coveredPence > 0) {
+        issues.add(new PaymentIssue(Kind.REFUND_COVERED, refund.id(), coveredPence, null, totals));
+      }
+    }
+    long excess = totals.toCardPence() + totals.repaidPence() - totals.takenPence();
+    if (totals.repaidPence() > 0 && excess > 0) {
+      issues.add(new PaymentIssue(Kind.OVER_REFUNDED, null, excess, null, totals));
+    }
+    return issues;
+  }
+
+  /**
+   * Whether a refund was reversed or made twice, or was made in the dashboard beside a failed one.
+   */
+  private static boolean isGuessed(Payment payment, MoneyJournal journal) {
+    Map<String, Long> amounts = new HashMap<>();
+    boolean hasChanged = false;
+    for (Item item : journal.items()) {
+      Long before = item.isRefund() ? amounts.put(item.id(), item.pence()) : null;
+      hasChanged |= before != null && before != item.pence();
+    }
+    return hasChanged
+        || !overlapsOf(payment).isEmpty()
+        || payment.refunds().stream()
+            .anyMatch(
+                it ->
+                    issueOf(it).isPresent()
+                        || (isUnasked(it) && isBesideFailure(it, payment, journal)));
+  }
+
+  private static boolean isUnasked(Refund refund) {
+    return refund.reason() == null && refund.countedPence() > 0;
+  }
+
+  private static boolean isBesideFailure(Refund refund, Payment payment, MoneyJournal journal) {
+    return payment.refunds().stream()
+        .anyMatch(
+            other ->
+                !other.equals(refund)
+                    && (other.isRepaid() || ReleasedJournal.hasFailed(journal, other.id())));
+  }
+}

@@ -2212,6 +2212,7 @@ paths:
       x-audit: false
       description: >-
         A choice keeps its id, and stays sold out, if you send its id or its name. If two people edit a group at the same time, the later edit wins.
+        If the group's choices have different tax rates, a new one is off sale until it has its own; see `choicesNeedingTaxRate` of its dishes.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -9905,6 +9906,7 @@ components:
         number: {$ref: '#/components/schemas/DishNumberRequest'}
         kitchenName: {$ref: '#/components/schemas/KitchenName'}
         taxesLike: {$ref: '#/components/schemas/TaxesLike'}
+        taxPercent: {$ref: '#/components/schemas/DishTaxPercent'}
     DishEdit:
       description: Fields that are absent or null keep their value
       type: object
@@ -9925,10 +9927,15 @@ components:
         number: {$ref: '#/components/schemas/DishNumberRequest'}
         kitchenName: {$ref: '#/components/schemas/KitchenName'}
         taxesLike: {$ref: '#/components/schemas/TaxesLike'}
+        taxPercent: {$ref: '#/components/schemas/DishTaxPercent'}
     TaxesLike:
       type: [string, 'null']
-      description: The id of a dish whose tax rates this one gets, including those at a table and those entered ahead, but not those of its options.
-        They are copied once, before the dish is saved. Without this field, a new dish has no rate.
+      description: The id of a dish whose tax rates this one gets, including those at a table and those entered ahead. They are copied once. Without this
+        field and `taxPercent`, a new dish gets the rates that its category or the whole menu shares. If they differ, or if this field is an empty
+        string, a dish without a rate is off sale; see `needsTaxRate`.
+    DishTaxPercent:
+      description: The dish's tax rate from now on, instead of `taxesLike`
+      anyOf: [{$ref: '#/components/schemas/VatPercent'}, {type: 'null'}]
     KitchenDish:
       type: object
       additionalProperties: false
@@ -9946,6 +9953,8 @@ components:
         backAt: {type: string, format: date-time}
         inStock: {type: boolean}
         options: {type: array, items: {$ref: '#/components/schemas/Option'}, description: Without the shared option groups}
+        needsTaxRate: {const: true, description: 'Present while the dish is off sale, because it has no tax rate. Answers about stock leave it out'}
+        choicesNeedingTaxRate: {type: array, items: {type: string}, description: 'The ids of its choices that are off sale, until `setVat` names them'}
         optionGroupIds: {$ref: '#/components/schemas/OptionGroupIds'}
         rules: {$ref: '#/components/schemas/DishRules'}
         number: {$ref: '#/components/schemas/DishNumber'}
@@ -11017,6 +11026,7 @@ components:
               name: {type: string}
               percent: {$ref: '#/components/schemas/VatPercent'}
               tablePercent: {$ref: '#/components/schemas/VatPercent', description: Replaces `percent` in an order for a table}
+              offSale: {const: true, description: Present while the dish is not sold because it has no rate}
               taxes: {$ref: '#/components/schemas/Taxes', description: 'Absent unless the taxes have names'}
               tableTaxes: {$ref: '#/components/schemas/Taxes', description: 'Absent unless the taxes have names'}
               options:
@@ -11027,6 +11037,7 @@ components:
                   additionalProperties: false
                   required: [id, group, name]
                   properties: {id: {type: string}, group: {type: string}, name: {type: string}, percent: {$ref: '#/components/schemas/VatPercent'},
+                    offSale: {const: true, description: 'Present until a request names the choice, with or without a rate'},
                     taxes: {$ref: '#/components/schemas/Taxes', description: 'Absent unless the taxes have names'}}
     Receipt:
       type: object

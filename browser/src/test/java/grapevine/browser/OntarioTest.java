@@ -152,7 +152,7 @@ class OntarioTest {
   }
 
   private void creditsRoundedCash(String pizza) {
-    String soup = addDish("Soup", 402);
+    String soup = addUntaxedDish("Soup", 402);
     String sale =
         "{'restaurantId':'%s','paymentMethod':'CASH','handedOver':true,'lines':[{'itemId':'%s','quantity':1},{'itemId':'%s','quantity':1}]}";
     String order =
@@ -190,7 +190,7 @@ class OntarioTest {
     String sale =
         "{'restaurantId':'%s','paymentMethod':'CARD_AT_DOOR','handedOver':true,'lines':[{'itemId':'%s','quantity':1}]}";
     String order =
-        shop.send("POST", "/v1/counter-orders", sale.formatted(id, addDish("Stew", 547)))
+        shop.send("POST", "/v1/counter-orders", sale.formatted(id, addUntaxedDish("Stew", 547)))
             .path("id")
             .asText();
 
@@ -206,6 +206,12 @@ class OntarioTest {
     browser.visit(home + "/receipt#" + order);
     browser.click("#credit-notes a");
     browser.awaitText("#sums", "Cash rounding -$0.02 Total credited $5.45");
+  }
+
+  private String addUntaxedDish(String name, int pence) {
+    return shop.addDish(
+        "{'name':'%1$s','category':'%1$s','pricePence':%2$d,'taxPercent':0}"
+            .formatted(name, pence));
   }
 
   private String addDish(String name, int pence) {

@@ -49,21 +49,34 @@ class ReceiptPageTest {
   }
 
   @Test
-  void the_form_for_a_new_dish_reads_no_rates_where_prices_include_tax() {
+  void a_new_dish_that_shares_no_rate_is_off_sale_until_the_owner_chooses() {
     OpenShop shop = OpenShop.inDurham(cluster.frontEnd(1), "Corner Cafe", "Cass");
-    // The office has the same form. The kitchen also reads the rates, for its offline copy.
-    Workers.account(shop.home, "Opal", "OPERATOR");
-    Workers.logIn(browser, shop.home + "/office", "Opal");
-    browser.run(
-        "const real = fetch; window.asked = []; fetch = (url, options) => (asked.push(url), real(url, options))");
+    shop.addDish("{'category':'Pies','name':'Pie','pricePence':600}");
+    shop.addDish("{'category':'Drinks','name':'Ale','pricePence':400}");
+    shop.at(
+        "PUT",
+        "/vat",
+        "{'number':'GB123456789','address':'Here','rates':[{'of':'ALL_DISHES','percent':20},{'of':'HEADING','which':'Pies','percent':5}]}");
+    Workers.logIn(browser, shop.home + "/kitchen", "Cass");
 
-    browser.visit(shop.home + "/office#/dish/" + shop.id);
-    browser.find("#dish-name");
+    browser.visit(shop.home + "/kitchen#/dish/" + shop.id + "?category=Cakes");
+    browser.type("#dish-name", "Scone");
+    browser.type("#dish-price", "3");
+    assertThat(browser.run("return document.querySelector('#dish-tax').value")).isEqualTo("");
+    browser.click("#dish-tax option[value='later']", "#save-dish");
+    browser.awaitText("#unrated", "Off sale until you choose a VAT rate: Scone.");
+    browser.picture("dish-off-sale");
 
-    assertThat(browser.count("#dish-tax")).isZero();
-    assertThat((String) browser.run("return asked.join()"))
-        .contains(shop.id)
-        .doesNotContain("/vat");
+    browser.click("//h3/a[.='Scone']");
+    browser.click("#dish-tax option[value='0']");
+    browser.picture("dish-tax");
+    browser.click("#save-dish");
+    browser.awaitText("h1", "Menu");
+
+    assertThat(
+            Customer.send("GET", shop.home + "/v1/restaurants/" + shop.id + "/vat", "", shop.owner)
+                .findValuesAsText("percent"))
+        .containsExactly("5", "20", "0");
   }
 
   @Test

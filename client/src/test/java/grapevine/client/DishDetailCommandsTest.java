@@ -36,6 +36,7 @@ class DishDetailCommandsTest extends ClientTestBase {
             + "{'name':'Cheese','pricePence':80,'diet':['vegetarian'],'allergens':['milk']},"
             + "{'name':'Chilli','allergens':[]}]}]}",
         "dish  edit  r-1  d-1  --taxes-like  d-2;menu/items/d-1;{'taxesLike':'d-2'}",
+        "dish  edit  r-1  d-1  --tax-percent  13.5;menu/items/d-1;{'taxPercent':13.5}",
         "dish  edit  r-1  d-1  --option  none;menu/items/d-1;{'options':[]}",
         "dish  off  r-1  d-1  --until  tomorrow;menu/items/d-1/availability;"
             + "{'inStock':false,'until':'TOMORROW'}",

@@ -17,6 +17,7 @@ import grapevine.ordering.offers.SetOffer;
 import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.places.Ring;
+import grapevine.ordering.restaurants.AssignRates;
 import grapevine.ordering.restaurants.AutoPause;
 import grapevine.ordering.restaurants.Availability;
 import grapevine.ordering.restaurants.DeliveryTerms;
@@ -33,6 +34,7 @@ import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.SetFavourite;
 import grapevine.ordering.restaurants.SetVat;
+import grapevine.ordering.restaurants.TaxedItem;
 import grapevine.ordering.restaurants.Vat;
 import grapevine.ordering.shops.SetDishPhoto;
 import grapevine.ordering.shops.SetShopBranding;
@@ -184,6 +186,18 @@ final class KitchenKinds {
           return new SetOffer(restaurant(some), id, some.chance(0.2) ? null : offer, Universe.NOW);
         });
     all.put(SetVat.class, (some, call) -> new SetVat(restaurant(some), vat(some), some.millis()));
+    all.put(
+        AssignRates.class,
+        (some, call) ->
+            new AssignRates(
+                restaurant(some),
+                "2027-01-01",
+                List.of(
+                    new AssignRates.Assignment(
+                        TaxedItem.dish("d-new"),
+                        null,
+                        some.chance(0.5) ? TaxRate.ofPercent(20) : null)),
+                some.millis()));
     all.put(
         SetFavourite.class,
         (some, call) ->

@@ -1,11 +1,11 @@
 // @ts-check
-// Asks which taxes a new dish has, in a shop that adds tax. Without a rate, the dish would be sold untaxed from its first minute.
+// The field for a dish's taxes, in a shop that has rates. SharedRates.java proposes the same rates to programs.
 
 import {taxesOf} from '../dishes/tax-rates.js';
 import {ratesText} from '../shared/amounts.js';
 import {get} from '../shared/api.js';
 import {select} from '../shared/dom.js';
-import {t} from '../shared/i18n.js';
+import {region, t} from '../shared/i18n.js';
 import {TAX_TITLE} from '../shared/tax-name.js';
 
 /** @typedef {Api<'VatSetting'>['dishes'][number]} Dish */
@@ -13,33 +13,53 @@ import {TAX_TITLE} from '../shared/tax-name.js';
 const LATER = 'later';
 
 /**
- * A list of the taxes that other dishes have. Null unless the shop adds tax. Its follow(category) proposes the taxes of the copied
- * dish, or else those that the whole category or the whole menu has. Its read() gives the id of a dish with the chosen ones.
+ * A list of the taxes that other dishes have, and of the country's usual rates. Null if the shop has no rates. For a new dish, its
+ * follow(category) proposes the taxes of the copied dish, or else those that the whole category or the whole menu has. Its read() gives
+ * the fields of the request.
  *
  * @param {string} restaurantId
- * @param {string | null} copiedId
+ * @param {{editedId: string | null, copiedId: string | null}} ids
  * @param {AbortSignal} signal
  */
-export async function dishTaxField(restaurantId, copiedId, signal) {
-  const path = `/v1/restaurants/${encodeURIComponent(restaurantId)}`;
-  // The tax settings list every dish, and most shops add no tax.
-  /** @type {Api<'VatSetting'> | false | undefined} */
-  const settings = (await get(path, {signal})).taxAdded && await get(`${path}/vat`, {signal});
-  if (!settings || !settings.added) {
+export async function dishTaxField(restaurantId, {editedId, copiedId}, signal) {
+  /** @type {Api<'VatSetting'>} */
+  const settings = await get(`/v1/restaurants/${encodeURIComponent(restaurantId)}/vat`, {signal});
+  const all = settings.dishes.map(dish => ({dish, value: dish.percent === undefined ? '' : ratesKey(dish, settings)}));
+  const known = all.find(({dish}) => dish.id === (editedId ?? copiedId));
+  // The dish itself comes first, because a copy also gets the rates of its choices.
+  const rated = [...known ? [known] : [], ...all].filter(({value}) => value);
+  if (!(settings.added || settings.number) || rated.length === 0) {
     return null;
   }
-  const rated = settings.dishes.filter(dish => dish.percent !== undefined).map(dish => ({dish, value: ratesKey(dish, settings)}));
   const kinds = rated.filter(({value}, index) => rated.findIndex(other => other.value === value) === index);
-  const choices = kinds.map(({dish, value}) => [value, t('{{group}} (as on {{dish}})', {group: ratesText(taxesOf(dish.percent, dish.taxes)), dish: dish.name})]);
-  let isChosen = false;
-  const element = select(TAX_TITLE, [['', ''], ...choices, [LATER, t('None until I set a rate under Money')]], '', () => (isChosen = true), {id: 'dish-tax', required: true});
+  const unused = [...new Set([...region.taxRates ?? [], 0])].filter(percent => kinds.every(({dish}) => dish.percent !== percent));
+  const choices = [
+    ...kinds.map(({dish, value}) => {
+      const group = ratesText(taxesOf(dish.percent, dish.taxes));
+      return [value, dish.id === editedId ? group : t('{{group}} (as on {{dish}})', {group, dish: dish.name})];
+    }),
+    ...unused.map(percent => [String(percent), ratesText([{percent}])])];
+  const saved = editedId ? known?.value ?? '' : null;
+  let isChosen = Boolean(editedId);
+  const element = select(TAX_TITLE, editedId ? [...saved ? [] : [['', t('Not set')]], ...choices] : [['', ''], ...choices, [LATER, t('Choose later, and keep it off sale until then')]],
+    saved ?? '', () => (isChosen = true), {id: 'dish-tax', required: !editedId});
   return Object.assign(element, {
-    /** @param {string} category */
-    follow(category) {
-      const alike = [rated.filter(({dish}) => dish.id === copiedId), rated.filter(({dish}) => dish.category === category), rated].find(some => some.length > 0) ?? [];
+    /** @type {(category: string, isExample: (id: string) => boolean) => void} `isExample` says whether a dish without a rate may be meant to be untaxed. */
+    follow(category, isExample) {
+      const examples = all.filter(({dish, value}) => value || (!dish.offSale && isExample(dish.id)));
+      const alike = [rated.filter(each => each === known), examples.filter(({dish}) => dish.category === category), examples].find(some => some.length > 0) ?? [];
       element.input.value = isChosen ? element.input.value : alike.every(({value}) => value === alike[0].value) ? alike[0]?.value ?? '' : '';
     },
-    read: () => kinds.find(({value}) => value === element.input.value)?.dish.id,
+    /** @param {boolean} isRequired false for a meal deal, which may need no rate */
+    require(isRequired) {
+      element.input.required = isRequired && !editedId;
+    },
+    read() {
+      const {value} = element.input;
+      const like = kinds.find(kind => kind.value === value)?.dish.id;
+      // An untouched field sends nothing, so that a colleague's change of the rate stays.
+      return !value || value === saved ? {} : like ? {taxesLike: like} : value === LATER ? {taxesLike: ''} : {taxPercent: Number(value)};
+    },
   });
 }
 

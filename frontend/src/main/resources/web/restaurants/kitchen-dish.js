@@ -29,7 +29,7 @@ const NEW = {name: '', description: '', diet: [], allergens: [], allergensStated
 export async function dishView({argument: id, query, leaving}) {
   const [wanted, copied] = [query.get('dish'), query.get('copy')];
   const [menu, {delivery, collection}, pictures, known, taxes] = await Promise.all([staffMenu(id, leaving), servicesOffered(id, leaving), wanted && picturesOf(id, leaving),
-    (wanted ?? copied) && get(menuPath(id, 'items', wanted ?? copied), {signal: leaving}), wanted ? null : dishTaxField(id, copied, leaving)]);
+    (wanted ?? copied) && get(menuPath(id, 'items', wanted ?? copied), {signal: leaving}), dishTaxField(id, {editedId: wanted, copiedId: copied}, leaving)]);
   const asDeal = known ? isDeal(known) : query.has('deal');
   const asHalves = known ? Boolean(halfPricing(known)) : query.has('halves');
   const category = query.get('category') ?? (asDeal ? menu.items.find(isDeal) : asHalves ? menu.items.find(isPizza) : menu.items[menu.items.length - 1])?.category ?? '';
@@ -96,7 +96,7 @@ function form({menu, dish, asDeal, asHalves, taxes, photo, beside, hasBothServic
   const element = saving({
     id: 'dish', label: t('Save dish'), save, beside,
     fields: () => ({'/name': name, '/category': heading, '/pricePence': price, '/description': description, ...words.fields, ...rules.fields,
-      ...taxes && {'/taxesLike': taxes}, ...!halves && fieldsOfRows('/options', editors())}),
+      ...taxes && {'/taxesLike': taxes, '/taxPercent': taxes}, ...!halves && fieldsOfRows('/options', editors())}),
     read() {
       const stated = allergens.read();
       const first = halves ? halves.read() : [];
@@ -105,7 +105,7 @@ function form({menu, dish, asDeal, asHalves, taxes, photo, beside, hasBothServic
       return own && {
         name: name.input.value.trim(), category: heading.input.value.trim(), pricePence: hasVariants() ? undefined : halves ? halves.lowestPence() : penceOf(price),
         description: description.input.value.trim(), diet: diet.read(), allergens: stated.allergens ?? [], allergensStated: stated.allergens !== null,
-        ...words.read(), taxesLike: taxes?.read(), options: own.map(option => variants.option ? {variants: false, ...option} : option),
+        ...words.read(), ...taxes?.read(), options: own.map(option => variants.option ? {variants: false, ...option} : option),
         optionGroupIds: groupIds.length > 0 || dish.optionGroupIds ? groupIds : undefined,
         rules: Object.values(conditions).some(value => value !== null) || dish.rules ? conditions : undefined,
       };
@@ -119,7 +119,8 @@ function form({menu, dish, asDeal, asHalves, taxes, photo, beside, hasBothServic
     const limits = limitText(headingAvailability(menu, heading.input.value));
     setText(rules.inherited, limits && t('The limits of the category also apply: {{limits}}', {limits}));
     options.refresh();
-    taxes?.follow(heading.input.value.trim());
+    taxes?.follow(heading.input.value.trim(), itemId => menu.items.some(each => each.id === itemId && each.onMenu && !isDeal(each)));
+    taxes?.require(deal.rows().length === 0);
   };
   element.addEventListener('change', refresh);
   refresh();

@@ -11,6 +11,7 @@ import {dishPicker} from './dish-picker.js';
 import {fold, saving} from './kitchen-form.js';
 import {choiceSwitches, menuPath, reporter, staffMenu} from './kitchen-menu-parts.js';
 import {optionEditor} from './kitchen-options.js';
+import {unratedNotice} from './kitchen-vat.js';
 
 const hasGroup = (dish, groupId) => Boolean(dish.optionGroupIds?.includes(groupId));
 
@@ -27,6 +28,7 @@ export async function groupsView({argument: id, leaving}) {
   const search = choiceSearch(id, {items, optionGroups}, said, () => fill(cards, optionGroups.map(card)));
   return [
     h('h1', {}, t('Option groups')),
+    isManager && unratedNotice(id, leaving),
     h('p', {class: 'soft'}, t('Many dishes can share a group, such as Heat or Extra toppings. A choice that is sold out here is sold out on all of them.')),
     isManager && h('p', {class: 'actions'}, h('a', {class: 'button main', id: 'new-group', href: address('group', id)}, t('Add an option group'))), said, search,
     optionGroups.length === 0 ? h('p', {class: 'none'}, t('There are no option groups yet.')) : cards,

@@ -135,7 +135,8 @@ function gist({menu}, dish) {
   const parts = [variantsOf(dish).map(each => each.name).join(', '), ...[...dish.options.filter(each => !each.variants), ...groups].map(each => each.name)];
   const tag = (text, kind = '') => text && [' ', h('span', {class: `tag ${kind}`}, text)];
   const {availability, collectionPricePence, adultsOnly} = dish.rules ?? {};
-  return [parts.filter(Boolean).join(' · '), tag(!dish.onMenu && t('Off the menu'), 'bad'), tag(dish.backAt && t('Back {{moment}}', {moment: momentOf(dish.backAt)}), 'warn'),
+  return [parts.filter(Boolean).join(' · '), tag(!dish.onMenu && t('Off the menu'), 'bad'),
+    tag(dish.needsTaxRate && t('Off sale: no tax rate'), 'bad'), tag(dish.backAt && t('Back {{moment}}', {moment: momentOf(dish.backAt)}), 'warn'),
     soldOutChoices(dish).map(choice => tag(t('Sold out: {{name}}', {name: choice.name}), 'bad')), tag(Number.isInteger(dish.portionsLeft) && t('{{number}} left', {number: dish.portionsLeft}), 'warn'),
     tag(dish.orderedAhead > 0 && Number.isInteger(dish.portionsLeft) && t('To accept for later days: {{number}}', {number: dish.orderedAhead}),
       dish.orderedAhead > dish.portionsLeft ? 'bad' : 'warn'),

@@ -15,6 +15,8 @@ import {newRateFields} from './kitchen-new-rate.js';
 
 const NONE = '';
 const MIXED = 'mixed';
+/** The value of a choice that is off sale. Even "Same as the dish" is an answer for it. */
+const UNCHOSEN = 'unchosen';
 const USUAL_RATES = (region.taxRates ?? []).map(String);
 /** What it means to have no rate. */
 const WITHOUT_RATE = {DISH: t('Not set'), DISH_AT_TABLE: t('Same as the dish'), OPTION: t('Same as the dish'),
@@ -26,7 +28,7 @@ const DAY = dateFormat({dateStyle: 'long', timeZone: 'UTC'});
 const valueOf = taxes => taxes[0]?.name ? JSON.stringify(taxes.map(({name, percent}) => ({name, percent}))) : String(taxes[0]?.percent ?? NONE);
 const taxesIn = value => value.startsWith('[') ? JSON.parse(value) : taxesOf(value === NONE ? undefined : Number(value));
 const sumOf = value => taxesIn(value).reduce((sum, {percent}) => sum + percent, 0);
-const rateText = value => ratesText(taxesIn(value));
+const rateText = value => value === UNCHOSEN ? t('Not set') : ratesText(taxesIn(value));
 const dayText = day => DAY.format(new Date(day));
 
 function someOf(all) {
@@ -76,7 +78,7 @@ function withoutDeals(settings, {items}) {
   const dishes = new Map(items.map(dish => [dish.id, dish]));
   // A choice such as that of the rice leaves the price alone, unless it is among the paid options.
   const withoutPlainOptions = deal => ({...deal, options: deal.options.filter(({variants, half, choices}) => variants || half || choices.some(choice => choice.dish))});
-  const needsNone = ({id, percent, tablePercent, options}) => percent === undefined && tablePercent === undefined
+  const needsNone = ({id, percent, tablePercent, options, offSale}) => !offSale && percent === undefined && tablePercent === undefined
     && !options && dishes.has(id) && isOnlyParts(withoutPlainOptions(dishes.get(id)), part => dishes.get(part));
   const isDeal = ({id}) => dishes.get(id)?.options.some(option => option.choices.some(choice => choice.dish));
   return {...settings, dishes: settings.dishes.filter(dish => !needsNone(dish)).map(dish => ({...dish, isDeal: isDeal(dish)}))};
@@ -89,14 +91,26 @@ const unrated = ({number, added, dishes}) => number || added ? dishes.filter(dis
 /** The dishes that need a rate and have none. */
 export const unratedDishes = async (id, settings, signal) => unrated(settings).length === 0 ? [] : unrated(withoutDeals(settings, await staffMenu(id, signal)));
 
-/** Warns other views of dishes without a rate. It stays empty if the settings cannot be read, so that it holds up no view. */
+/** Names what is off sale, and the older dishes that are sold without a rate. Only the owner knows whether those are meant to be untaxed. */
+function rateQuestions(settings) {
+  const choices = settings.dishes.flatMap(({options = []}) => options.filter(option => option.offSale).map(option => labelled(option.group, option.name)));
+  const offSale = [...settings.dishes.filter(dish => dish.offSale).map(dish => dish.name), ...new Set(choices)];
+  const sold = unrated(settings).filter(dish => !dish.offSale);
+  return [
+    offSale.length > 0 && h('p', {}, t('Off sale until you choose a {{tax}} rate: {{names}}.', {tax, names: someOf(offSale)})),
+    sold.length > 0 && h('p', {}, t('No {{tax}} rate is set for {{names}}.', {tax, names: someOf(sold.map(dish => dish.name))}), ' ',
+      settings.added ? t('No {{tax}} is added to such a dish.', {tax}) : t('No {{tax}} is counted for such a dish, and its order gets no {{tax}} receipt.', {tax}), ' ',
+      t('Which rate applies? Choose 0% for a dish that is not taxed.')),
+    unrated(settings).some(dish => dish.isDeal) && h('p', {}, t('A meal deal needs its own rate if it can cost more than its dishes do on their own, for example with a paid extra.')),
+  ].filter(Boolean);
+}
+
+/** Asks these questions in other views. It stays empty if the settings cannot be read, so that it holds up no view. */
 export function unratedNotice(id, signal) {
   const element = h('div', {id: 'unrated'});
-  get(`/v1/restaurants/${encodeURIComponent(id)}/vat`, {signal}).then(async settings => [await unratedDishes(id, settings, signal), settings.added]).catch(() => [[]]).then(([dishes, isAdded]) => fill(element, dishes.length > 0
-    && notice('warn', h('p', {}, t('No {{tax}} rate is set for {{names}}.', {tax, names: someOf(dishes.map(dish => dish.name))}), ' ',
-      isAdded ? t('No {{tax}} is added to such a dish.', {tax}) : t('No {{tax}} is counted for such a dish, and its order gets no {{tax}} receipt.', {tax}), ' ',
-      dishes.some(dish => dish.isDeal) && [t('A meal deal needs its own rate if it can cost more than its dishes do on their own, for example with a paid extra.'), ' '],
-      h('a', {href: addressOf('vat', id)}, t('Set {{tax}} rates', {tax}))))));
+  get(`/v1/restaurants/${encodeURIComponent(id)}/vat`, {signal})
+    .then(async settings => rateQuestions(unrated(settings).length === 0 ? settings : withoutDeals(settings, await staffMenu(id, signal)))).catch(() => [])
+    .then(questions => fill(element, questions.length > 0 && notice('warn', questions, h('p', {}, h('a', {href: addressOf('vat', id)}, t('Set {{tax}} rates', {tax}))))));
   return element;
 }
 
@@ -105,11 +119,12 @@ const rowsOf = ({dishes, deliveryPercent, deliveryTaxes, servicePercent, service
   ...dishes.flatMap(({id, category, name, percent, taxes, tablePercent, tableTaxes, options = []}) => [
     {of: 'DISH', which: id, category, name, taxes: taxesOf(percent, taxes)},
     {of: 'DISH_AT_TABLE', which: id, category, name, taxes: taxesOf(tablePercent, tableTaxes)},
-    ...options.map(option => ({of: 'OPTION', which: id, option: option.id, name: labelled(option.group, option.name), taxes: taxesOf(option.percent, option.taxes)})),
+    ...options.map(option => ({of: 'OPTION', which: id, option: option.id, name: labelled(option.group, option.name), taxes: taxesOf(option.percent, option.taxes),
+      isUnchosen: option.offSale})),
   ]),
   {of: 'DELIVERY', name: t('Delivery fee'), taxes: taxesOf(deliveryPercent, deliveryTaxes)},
   {of: 'SERVICE_FEE', name: t('Service fee'), taxes: taxesOf(servicePercent, serviceTaxes)},
-].map(row => ({...row, value: valueOf(row.taxes), isEdited: false}));
+].map(row => ({...row, value: row.isUnchosen ? UNCHOSEN : valueOf(row.taxes), isEdited: false}));
 
 /** The rates as they are on the chosen first day. Only edits are sent, so that a colleague's changes stay. */
 class RatesForm {
@@ -119,22 +134,23 @@ class RatesForm {
     this.cancelled = new Set();
     const days = new Set(['', ...this.planned.map(change => change.firstDay)]);
     this.offered = new Set([...USUAL_RATES, ...[...days].flatMap(day => [...this.savedValues(day).values()])]);
-    this.offered.delete(NONE);
+    [NONE, UNCHOSEN].forEach(value => this.offered.delete(value));
+    this.hasRatesToOffer = this.offered.size > 0;
+    this.offered.add('0');
     this.lists = [];
     this.added = mayAdd(settings) ? checkbox(t('Add {{tax}} to my prices', {tax}), {id: 'tax-added', checked: Boolean(settings.added)}) : null;
     this.wasAdded = Boolean(settings.added);
     this.firstDay = field(t('First day of these rates'), {id: 'vat-first-day', type: 'date', onchange: () => this.showDay()},
       t('Leave blank to apply your changes now. To enter a change ahead, choose its first day. A day begins at midnight, and an order gets the rates of the day that it is for.'));
-    const missing = unrated(settings).map(dish => dish.name);
+    const questions = rateQuestions(settings);
     const ofKind = kind => this.rows.filter(row => row.of === kind);
     this.element = h('div', {}, h('h2', {}, t('Rates')),
       this.added && [this.added, h('p', {class: 'hint'},
         t('Your menu then shows prices before tax, and each tax is added to the order. Otherwise your prices include it. This choice applies as soon as you save.'), ' ',
         t('Rates cannot depend on the customer’s address. Grapevine is not certified billing software, which Quebec requires of restaurants.'))],
-      missing.length > 0 && notice('warn', h('p', {id: 'vat-missing'}, settings.added ? [t('No {{tax}} rate is set for {{names}}.', {names: someOf(missing), tax}), ' ', t('No {{tax}} is added to such a dish.', {tax})]
-        : t('No rate is set for {{names}}. An order with such a dish gets no {{tax}} receipt.', {names: someOf(missing), tax}))),
+      questions.length > 0 && notice('warn', h('div', {id: 'vat-missing'}, questions)),
       h('p', {class: 'hint'}, !this.added && [t('Your prices include {{tax}}.', {tax}), ' '],
-        settings.added ? t('The form for a new dish asks for its taxes. A dish that you import has no rate until you set one here.') : t('A dish that you add later has no rate until you set one here.'), ' ',
+        t('A new dish gets the rate that its category or the whole menu shares. Otherwise it stays off sale until you choose one.'), ' ',
         t('A meal deal has the rates of its dishes, and needs its own only for what it costs beyond them.')),
       this.otherRate(), this.dishes(ofKind('DISH')), this.tableRates(ofKind('DISH_AT_TABLE')), this.options(ofKind('OPTION')),
       h('fieldset', {}, h('legend', {}, t('Fees')),
@@ -169,7 +185,7 @@ class RatesForm {
   /** The saved rates on a day, by the keys of the rows. */
   savedValues(day = this.firstDay.input.value) {
     const current = onDay(this.planned.filter(({firstDay}) => !this.cancelled.has(firstDay)), day);
-    return new Map(this.rows.map(row => [keyOf(row), valueOf(current(row, row.taxes))]));
+    return new Map(this.rows.map(row => [keyOf(row), row.isUnchosen ? UNCHOSEN : valueOf(current(row, row.taxes))]));
   }
 
   showDay() {
@@ -180,7 +196,8 @@ class RatesForm {
 
   showChoices() {
     const rates = [...this.offered].sort((a, b) => sumOf(b) - sumOf(a));
-    this.lists.forEach(({input, rows}) => fill(input, h('option', {value: NONE}, WITHOUT_RATE[rows[0].of]),
+    this.lists.forEach(({input, rows}) => fill(input, rows.some(row => row.isUnchosen) && h('option', {value: UNCHOSEN, disabled: true}, t('Not set')),
+      h('option', {value: NONE}, WITHOUT_RATE[rows[0].of]),
       rates.map(value => h('option', {value}, rateText(value))), rows.length > 1 && h('option', {value: MIXED, disabled: true}, t('Mixed rates'))));
     this.showValues();
   }
@@ -207,7 +224,7 @@ class RatesForm {
     });
     const usual = USUAL_RATES.map(briefPercent).reduce((first, last, index) =>
       index === 0 ? last : index < USUAL_RATES.length - 1 ? `${first}, ${last}` : t('{{first}} or {{last}}', {first, last}), '');
-    return h('details', {id: 'vat-another', open: this.offered.size === 0}, h('summary', {}, usual ? t('Use a rate other than {{rates}}', {rates: usual}) : t('Add the rates that apply to you')), fields);
+    return h('details', {id: 'vat-another', open: !this.hasRatesToOffer}, h('summary', {}, usual ? t('Use a rate other than {{rates}}', {rates: usual}) : t('Add the rates that apply to you')), fields);
   }
 
   /** @param prefix keeps the ids and attributes of a second set of lists apart */
@@ -240,7 +257,7 @@ class RatesForm {
     const groups = grouped(rows, row => row.name);
     return groups.length > 0 && h('fieldset', {}, h('legend', {}, t('Options')),
       h('p', {class: 'hint'}, t('An option, such as a can with a meal, can have its own rate. The rate applies to the price that the option adds, so free options are not listed.')),
-      h('details', {id: 'vat-options'}, h('summary', {}, t('Each option ({{number}})', {number: groups.length})),
+      h('details', {id: 'vat-options', open: rows.some(row => row.isUnchosen)}, h('summary', {}, t('Each option ({{number}})', {number: groups.length})),
         groups.map(([name, some]) => this.list(h('bdi', {}, name), some, {'data-option': name}))));
   }
 

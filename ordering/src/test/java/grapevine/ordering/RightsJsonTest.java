@@ -26,6 +26,7 @@ import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.places.Ring;
+import grapevine.ordering.restaurants.AssignRates;
 import grapevine.ordering.restaurants.AutoPause;
 import grapevine.ordering.restaurants.DeliveryZone;
 import grapevine.ordering.restaurants.DeliveryZones;
@@ -35,6 +36,7 @@ import grapevine.ordering.restaurants.OutagePolicy;
 import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.SetFavourite;
 import grapevine.ordering.restaurants.SetVat;
+import grapevine.ordering.restaurants.TaxedItem;
 import grapevine.ordering.restaurants.Vat;
 import grapevine.ordering.shops.SetDishPhoto;
 import grapevine.ordering.shops.SetShopBranding;
@@ -160,6 +162,24 @@ class RightsJsonTest {
     assertStoredAs(
         new RestaurantEdit.SetAutoPause("r", AutoPause.NO_KITCHEN, 5),
         "{'op':'set-auto-pause','restaurantId':'r','reason':'NO_KITCHEN','atMillis':5}");
+  }
+
+  @Test
+  void assigned_rates_are_written_in_a_fixed_form() {
+    TaxedItem cola = new TaxedItem("a", "cola");
+    assertStoredAs(
+        new AssignRates(
+            "r",
+            "2027-04-01",
+            List.of(
+                new AssignRates.Assignment(TaxedItem.dish("a"), null, TaxRate.ofPercent(5)),
+                new AssignRates.Assignment(cola, new TaxedItem("b", "cola"), null)),
+            5),
+        "{'op':'assign-rates','restaurantId':'r','day':'2027-04-01','assignments':[{'to':{'itemId':'a'},'percent':5},"
+            + "{'to':{'itemId':'a','choiceId':'cola'},'like':{'itemId':'b','choiceId':'cola'}}],'atMillis':5}");
+    assertStoredAs(
+        new SetVat("r", Vat.NONE, 5, List.of(cola), List.of(7L)),
+        "{'op':'set-vat','restaurantId':'r','vat':{'percents':{}},'atMillis':5,'offSale':[{'itemId':'a','choiceId':'cola'}],'seenAssignments':[7]}");
   }
 
   @Test

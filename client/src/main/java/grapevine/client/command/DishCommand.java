@@ -8,6 +8,7 @@ import grapevine.client.request.Requests;
 import grapevine.client.text.RelativeTimeParser;
 import grapevine.client.text.RestaurantSettingsText;
 import grapevine.client.text.Screen;
+import java.math.BigDecimal;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -81,8 +82,15 @@ final class DishCommand {
     @Option(
         names = "--taxes-like",
         paramLabel = "ITEM",
-        description = "Give the dish the tax rates of this one. Otherwise a new dish has none.")
+        description = "Give the dish the tax rates of this one.")
     private String taxesLike;
+
+    @Option(
+        names = "--tax-percent",
+        paramLabel = "RATE",
+        description =
+            "The dish's tax rate. Default: the one that its category or the whole menu shares.")
+    private BigDecimal taxPercent;
 
     /** The request body for adding or editing a dish. A null field is left unchanged. */
     private record DishRequest(
@@ -95,7 +103,8 @@ final class DishCommand {
         String description,
         List<DishOptionArgument.Option> options,
         Boolean onMenu,
-        String taxesLike) {}
+        String taxesLike,
+        BigDecimal taxPercent) {}
 
     String json(String name, Boolean onMenu, ApiCallMixin call) {
       if (isWithoutAllergens && allergens != null) {
@@ -114,7 +123,8 @@ final class DishCommand {
                   ? null
                   : DishOptionArgument.parse(options, extras, call.formats()),
               onMenu,
-              taxesLike));
+              taxesLike,
+              taxPercent));
     }
 
     private static List<String> words(List<String> given) {

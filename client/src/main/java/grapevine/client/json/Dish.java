@@ -29,7 +29,9 @@ public record Dish(
     List<Option> options,
     Rules rules,
     List<String> someVariantsContain,
-    boolean outsideHours) {
+    boolean outsideHours,
+    boolean needsTaxRate,
+    List<String> choicesNeedingTaxRate) {
   /** A group of choices, of which the dearest {@code free} ones cost nothing. */
   public record Option(
       String name,

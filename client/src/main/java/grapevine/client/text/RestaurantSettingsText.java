@@ -45,6 +45,18 @@ public final class RestaurantSettingsText {
     String marked = marks.isEmpty() ? "" : " (" + String.join(", ", marks) + ")";
     lines.addAll(screen.bill("", dish.id(), dish.name() + marked, screen.money(dish.pricePence())));
     lines.addAll(screen.indented(5, dish.category()));
+    if (dish.needsTaxRate()) {
+      lines.addAll(
+          screen.indented(
+              5,
+              "Off sale until it has a tax rate. Use dish edit with --tax-percent or --taxes-like."));
+    }
+    if (!dish.choicesNeedingTaxRate().isEmpty()) {
+      lines.addAll(
+          screen.indented(
+              5,
+              "Some choices are off sale until you choose their tax rates on the kitchen's page, under Money."));
+    }
     lines.addAll(MenuText.notes(screen, dish));
     lines.addAll(MenuText.optionLines(screen, dish));
     return lines;

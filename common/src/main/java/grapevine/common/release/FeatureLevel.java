@@ -44,6 +44,9 @@ public final class FeatureLevel {
   /** A report from Stripe that nobody has asked for is left to a manager to settle. */
   public static final int SURPRISES = 13;
 
+  /** New dishes and choices get their tax rates by an update of their own, or are off sale. */
+  public static final int ASSIGNED_RATES = 13;
+
   /** The previous release would never resume a restaurant whose owner has not chosen the pause. */
   public static final int PAUSE_BY_DEFAULT = 13;
 

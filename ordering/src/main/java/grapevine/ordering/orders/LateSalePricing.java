@@ -1,14 +1,20 @@
 package grapevine.ordering.orders;
 
+import grapevine.common.region.Region;
+import grapevine.common.region.Translator;
 import grapevine.ordering.Money;
 import grapevine.ordering.Tax;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.offers.AppliedOffer;
+import grapevine.ordering.restaurants.Restaurant;
+import grapevine.ordering.restaurants.RestaurantConfiguration;
+import grapevine.ordering.restaurants.Vat;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
@@ -16,9 +22,9 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prices an order as its device has charged it. Allergens and tax rates come from the menu, as far
- * as it still has the dishes, but taxes that the device has added come from the device. The result
- * depends only on the arguments, and is never a refusal.
+ * Prices an order as its device has charged it. Allergens and tax rates come from the menu, but
+ * taxes that the device has added come from the device. The result depends only on the arguments,
+ * and is never a refusal.
  */
 @NullMarked
 public final class LateSalePricing {
@@ -32,7 +38,7 @@ public final class LateSalePricing {
   private final Map<Integer, List<TaxRate>> partRates = new HashMap<>();
   private final List<AppliedRates.Option> optionRates = new ArrayList<>();
   private boolean hasOtherPrice;
-  private boolean isOffMenu;
+  private final List<Integer> offMenuLines = new ArrayList<>();
   private long overMenuPence;
   private long offMenuPence;
 
@@ -63,6 +69,7 @@ public final class LateSalePricing {
       }
       if (has(it -> it.pointer().startsWith(pointer + "/choices"))) {
         addOffMenu(line, menu.lines().get(quoted));
+        addRatesOfKnownChoices(line, quoted);
       } else {
         addFromMenu(line, quoted);
       }
@@ -76,6 +83,62 @@ public final class LateSalePricing {
     }
   }
 
+  /** Whether the menu lacks a dish or a choice whose price has included tax. */
+  public boolean needsWithdrawnRates() {
+    return !offMenuLines.isEmpty() && !charged.taxAdded();
+  }
+
+  /**
+   * Gives the lines that are off the menu the rates that the restaurant keeps for their dishes and
+   * choices. A dish of a meal deal is kept like an option.
+   */
+  public void addWithdrawnRates(
+      RestaurantConfiguration kitchen, Vat vat, Channel channel, long atMillis, Region region) {
+    long forMillis = Objects.requireNonNullElse(basket.wantedAtMillis(), atMillis);
+    Vat ofDay = vat.on(Vat.dayAt(forMillis, region.zone()));
+    Vat current = channel == Channel.TABLE ? ofDay.atTable() : ofDay;
+    Restaurant restaurant =
+        Restaurant.opened(kitchen.restaurantId(), kitchen.profile(), region)
+            .runAs(kitchen.withAllOnMenu(), false, null);
+    Quote quote =
+        Pricing.price(
+                restaurant,
+                basket,
+                new AddressContext(Optional.empty(), Optional.empty(), false, true),
+                BasketAvailability.NONE,
+                current,
+                atMillis,
+                Translator.of(region, null))
+            .quote();
+    TaxRate shared = rateOfAllDishes(kitchen, current);
+    LateSalePricing whole = new LateSalePricing(basket, charged, quote);
+    for (int line : offMenuLines) {
+      boolean isUnknown = kitchen.dish(lines.get(line).itemId()).isEmpty();
+      dishRates.compute(line, (same, old) -> isUnknown ? shared : whole.dishRates.get(line));
+      optionRates.removeIf(option -> option.line() == line);
+      whole.optionRates.stream().filter(option -> option.line() == line).forEach(optionRates::add);
+      List<QuotedLine.Part> parts = whole.lines.get(line).parts();
+      for (int i = 0; i < parts.size(); i++) {
+        addPartAsOption(
+            line, parts.get(i), parts.get(i).sharePence(), whole.partRates.get(line), i);
+      }
+    }
+  }
+
+  /** For a dish that the restaurant has lost, as in a restore. Null if its dishes differ. */
+  private static @Nullable TaxRate rateOfAllDishes(RestaurantConfiguration kitchen, Vat vat) {
+    List<@Nullable TaxRate> rates =
+        kitchen.dishes().stream().map(dish -> vat.percents().get(dish.id())).distinct().toList();
+    return vat.applies() && rates.size() == 1 ? rates.get(0) : null;
+  }
+
+  private void addPartAsOption(
+      int line, QuotedLine.Part part, long pence, @Nullable List<TaxRate> ofLine, int index) {
+    if (ofLine != null && ofLine.get(index) != null) {
+      optionRates.add(new AppliedRates.Option(line, part.name(), pence, ofLine.get(index)));
+    }
+  }
+
   /** What was charged beyond the menu's prices. Empty unless a price differs, so it can be 0. */
   public OptionalLong overMenuPence() {
     return hasOtherPrice ? OptionalLong.of(overMenuPence) : OptionalLong.empty();
@@ -83,7 +146,7 @@ public final class LateSalePricing {
 
   /** The price of the lines whose dish or choices are not on the menu. Empty if there are none. */
   public OptionalLong offMenuPence() {
-    return isOffMenu ? OptionalLong.of(offMenuPence) : OptionalLong.empty();
+    return offMenuLines.isEmpty() ? OptionalLong.empty() : OptionalLong.of(offMenuPence);
   }
 
   /** The tax that was charged beyond the shop's rates, or that is booked beyond them. */
@@ -186,14 +249,35 @@ public final class LateSalePricing {
                 null,
                 null)
             .withKitchen(words));
-    isOffMenu = true;
+    offMenuLines.add(line);
     offMenuPence += pence;
+  }
+
+  /** The rest of the price belongs to the dish, and to the choices that the menu lacks. */
+  private void addRatesOfKnownChoices(int line, int quoted) {
+    QuotedLine listed = menu.lines().get(quoted);
+    long unitPence = Math.min(charged.lines().get(line).unitPricePence(), listed.unitPricePence());
+    long[] shares = addOptions(line, quoted, unitPence);
+    for (int i = 0; i < listed.parts().size(); i++) {
+      addPartAsOption(line, listed.parts().get(i), shares[i], menuRates.parts().get(quoted), i);
+    }
   }
 
   /** The dish, its parts and its options with rates of their own share the price as on the menu. */
   private void addFromMenu(int line, int quoted) {
     QuotedLine listed = menu.lines().get(quoted);
     long unitPence = charged.lines().get(line).unitPricePence();
+    long[] shares = addOptions(line, quoted, unitPence);
+    if (menuRates.parts().containsKey(quoted)) {
+      partRates.put(line, menuRates.parts().get(quoted));
+    }
+    lines.add(listed.pricedAt(unitPence, shares));
+    compare(lines.get(line).linePence(), listed.linePence());
+  }
+
+  /** Returns the shares of the parts in this price, and then those of the options. */
+  private long[] addOptions(int line, int quoted, long unitPence) {
+    QuotedLine listed = menu.lines().get(quoted);
     List<AppliedRates.Option> options =
         menuRates.options().stream().filter(it -> it.line() == quoted).toList();
     long[] own =
@@ -208,10 +292,6 @@ public final class LateSalePricing {
       long pence = shares[listed.parts().size() + i];
       optionRates.add(new AppliedRates.Option(line, option.name(), pence, option.rate()));
     }
-    if (menuRates.parts().containsKey(quoted)) {
-      partRates.put(line, menuRates.parts().get(quoted));
-    }
-    lines.add(listed.pricedAt(unitPence, shares));
-    compare(lines.get(line).linePence(), listed.linePence());
+    return shares;
   }
 }

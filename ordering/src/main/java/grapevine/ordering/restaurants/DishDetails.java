@@ -145,6 +145,10 @@ public record DishDetails(
     return with(category, diet, allergens, false);
   }
 
+  DishDetails backOnMenu() {
+    return with(category, diet, allergens, true);
+  }
+
   private DishDetails with(
       String heading, List<String> newDiet, List<String> newAllergens, boolean newOnMenu) {
     return new DishDetails(

@@ -228,6 +228,36 @@ public final class MealDeals {
                         <= required.stream().mapToLong(it -> leastWorth(menu, it, service)).sum());
   }
 
+  /** Whether the parts of a deal always share its whole price, which then has their tax rates. */
+  static boolean costsOnlyItsParts(Menu menu, Menu.Item deal) {
+    boolean hasPaidExtras =
+        deal.options().stream()
+            .flatMap(option -> option.choices().stream())
+            .anyMatch(choice -> choice.dish() == null && choice.hasPrice());
+    if (!isDeal(deal.options()) || hasPaidExtras) {
+      return false;
+    }
+    for (FulfilmentType service : FulfilmentType.values()) {
+      long worth = 0;
+      for (Menu.Option option : deal.options()) {
+        long least =
+            option.choices().stream()
+                .mapToLong(
+                    it ->
+                        partOf(menu, it)
+                            .map(part -> part.pence(service) - it.pricePence())
+                            .orElse(0L))
+                .min()
+                .orElse(0);
+        worth += least * (least < 0 ? option.max() : option.min());
+      }
+      if (deal.pricedFor(service).pricePence() > worth) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   /** The least that the required parts of an option cost on their own, less their surcharges. */
   private static long leastWorth(Menu menu, Menu.Option option, FulfilmentType service) {
     return option.min()

@@ -122,6 +122,23 @@ public record MenuChoice(
         || (rules != null && rules.halfPrice() != null);
   }
 
+  MenuChoice backOnMenu() {
+    return new MenuChoice(
+        id,
+        name,
+        pricePence,
+        diet,
+        allergens,
+        null,
+        fullPrice,
+        pricesByVariant,
+        dish,
+        soldOut,
+        rules,
+        kitchenName,
+        max);
+  }
+
   MenuChoice withName(String other) {
     return new MenuChoice(
         id,

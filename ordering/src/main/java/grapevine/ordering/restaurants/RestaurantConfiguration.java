@@ -4,10 +4,13 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.OpeningHours;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -73,6 +76,80 @@ public record RestaurantConfiguration(
         profile,
         listed,
         optionGroups.stream().map(group -> group.at(atMillis)).toList(),
+        headings);
+  }
+
+  /**
+   * The dishes and option groups that an edit leaves, in no particular order. It is the same object
+   * if the edit is of something else.
+   */
+  public RestaurantConfiguration after(RestaurantEdit edit) {
+    Map<String, StaffDishView> all = new LinkedHashMap<>();
+    dishes.forEach(dish -> all.put(dish.id(), dish));
+    Map<String, Menu.Option> groups = new LinkedHashMap<>();
+    optionGroups.forEach(group -> groups.put(group.id(), group));
+    if (edit instanceof RestaurantEdit.AddDish add) {
+      all.putIfAbsent(add.itemId(), StaffDishView.of(add.itemId(), add.dish()));
+    } else if (edit instanceof RestaurantEdit.EditDish change) {
+      all.computeIfPresent(change.itemId(), (id, old) -> old.editedTo(change.dish()));
+    } else if (edit instanceof RestaurantEdit.SetOptionGroup set) {
+      groups.compute(set.groupId(), (id, old) -> set.group());
+    } else if (edit instanceof RestaurantEdit.SetMenu menu) {
+      menu.dishes().forEach(it -> all.put(it.itemId(), StaffDishView.of(it.itemId(), it.dish())));
+      menu.optionGroups().forEach(group -> groups.put(group.id(), group));
+    } else {
+      return this;
+    }
+    return with(List.copyOf(all.values()), List.copyOf(groups.values()));
+  }
+
+  /** The menu without these dishes and choices. */
+  RestaurantConfiguration without(Set<TaxedItem> gone) {
+    if (gone.isEmpty()) {
+      return this;
+    }
+    List<StaffDishView> left = new ArrayList<>();
+    for (StaffDishView dish : dishes) {
+      if (!gone.contains(TaxedItem.dish(dish.id()))) {
+        List<Menu.Option> options = new ArrayList<>();
+        for (Menu.Option option : optionsOf(dish)) {
+          options.add(
+              option.withChoices(
+                  option.choices().stream()
+                      .filter(choice -> !gone.contains(new TaxedItem(dish.id(), choice.id())))
+                      .toList()));
+        }
+        left.add(options.equals(optionsOf(dish)) ? dish : dish.withOptions(options, List.of()));
+      }
+    }
+    return with(left, optionGroups);
+  }
+
+  /** The menu with the dishes and choices that have been taken off it. */
+  public RestaurantConfiguration withAllOnMenu() {
+    UnaryOperator<Menu.Option> restored = option -> option.map(MenuChoice::backOnMenu);
+    return with(
+        dishes.stream()
+            .map(
+                dish ->
+                    dish.editedTo(dish.details().backOnMenu())
+                        .withOptions(
+                            dish.options().stream().map(restored).toList(), dish.optionGroupIds()))
+            .toList(),
+        optionGroups.stream().map(restored).toList());
+  }
+
+  public RestaurantConfiguration with(List<StaffDishView> newDishes, List<Menu.Option> groups) {
+    return new RestaurantConfiguration(
+        restaurantId,
+        newDishes,
+        added,
+        hours,
+        pausedUntilMillis,
+        terms,
+        profile,
+        listed,
+        groups,
         headings);
   }
 

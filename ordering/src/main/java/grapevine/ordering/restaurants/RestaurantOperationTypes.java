@@ -9,6 +9,7 @@ public final class RestaurantOperationTypes {
       List.of(
           new OperationType("set-stock", SetStock.class),
           SetVat.TYPE,
+          AssignRates.TYPE,
           RestaurantEdit.SetProfile.TYPE,
           RestaurantEdit.SetListed.TYPE,
           RestaurantEdit.SetMenu.TYPE,

@@ -1,12 +1,15 @@
 package grapevine.ordering.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.places.Postcode;
+import java.util.List;
 
 /** Queries about restaurants with their owners' edits, and their answers. */
 public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
@@ -118,7 +121,21 @@ public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
     }
   }
 
-  record FoundVat(Vat vat) implements Answer {}
+  /** The parts of {@link MenuRates}. */
+  record FoundVat(
+      Vat vat,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Level13.class)
+          List<TaxedItem> offSale,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Level13.class)
+          MenuRates.Assigned assigned)
+      implements Answer {
+    public MenuRates rates() {
+      return new MenuRates(
+          vat,
+          offSale == null ? List.of() : offSale,
+          assigned == null ? MenuRates.Assigned.NONE : assigned);
+    }
+  }
 
   /** Reads a restaurant's driver policy. */
   record GetDrivers(String restaurantId) implements RestaurantQuery<FoundDrivers> {

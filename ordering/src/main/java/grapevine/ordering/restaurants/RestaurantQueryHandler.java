@@ -62,7 +62,8 @@ public record RestaurantQueryHandler(
               LegalTexts.of(get.restaurantId(), facts.committed()));
     }
     if (query instanceof RestaurantQuery.GetVat get) {
-      return new RestaurantQuery.FoundVat(Vat.of(get.restaurantId(), facts));
+      MenuRates rates = MenuRates.of(get.restaurantId(), facts.committed());
+      return new RestaurantQuery.FoundVat(rates.vat(), rates.offSale(), rates.assigned());
     }
     if (query instanceof RestaurantQuery.GetDrivers get) {
       return new RestaurantQuery.FoundDrivers(

@@ -201,8 +201,10 @@ public final class RestaurantReader {
             dishes.optionGroups(),
             dishes.headings());
     boolean isDemo = named.menu().demo() && !dishes.isOwnMenu();
+    RestaurantConfiguration onSale =
+        kitchen.without(MenuRates.read(id, committed).offSaleIn(kitchen));
     return new ConfiguredRestaurant(
-        named.runAs(kitchen, isDemo, autoPause(id)), Optional.of(kitchen));
+        named.runAs(onSale, isDemo, autoPause(id)), Optional.of(kitchen));
   }
 
   private Optional<RestaurantProfile> profile(String restaurantId) throws CommittedState.Outdated {

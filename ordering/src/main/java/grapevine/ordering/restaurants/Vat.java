@@ -9,12 +9,12 @@ import grapevine.ordering.Tax;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.state.LastWriteRegisters;
 import grapevine.ordering.text.FoldedText;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +66,8 @@ public record Vat(
   /** The most rates of options, and the most changes that wait for their first day. */
   public static final int RATES_MAX = 2_000;
 
+  static final int DISHES_MAX = Bounds.MENU_DISHES + Bounds.DISHES_ADDED;
+
   /** The profile's address and its postcode fit. */
   private static final int ADDRESS_CHARS = Bounds.NOTE_CHARS + Bounds.NAME_CHARS;
 
@@ -74,7 +76,7 @@ public record Vat(
     Bounds.optional("name", name, Bounds.NAME_CHARS);
     Bounds.optional("address", address, ADDRESS_CHARS);
     Bounds.present("percents", percents);
-    Bounds.number("percents", percents.size(), 0, Bounds.MENU_DISHES + Bounds.DISHES_ADDED);
+    Bounds.number("percents", percents.size(), 0, DISHES_MAX);
     percents.values().forEach(percent -> Bounds.present("percents", percent));
     percents = Collections.unmodifiableMap(new TreeMap<>(percents));
     options = options == null ? Map.of() : Collections.unmodifiableMap(copyOf(options));
@@ -142,8 +144,17 @@ public record Vat(
       Bounds.optional("name", name, Tax.NAME_CHARS);
     }
 
-    private boolean isForDish(String itemId) {
-      return of != Subject.OPTION && itemId.equals(which);
+    boolean isFor(TaxedItem item) {
+      return item.itemId().equals(which) && Objects.equals(item.choiceId(), option);
+    }
+
+    Change copyFor(TaxedItem item) {
+      return new Change(firstDay, of, item.itemId(), item.choiceId(), percent, name);
+    }
+
+    /** Equal for the same change of different things. */
+    List<?> effect() {
+      return Arrays.asList(firstDay, of, percent, name);
     }
 
     private TaxRate after(TaxRate before) {
@@ -153,10 +164,7 @@ public record Vat(
 
   /** What a restaurant states now. */
   public static Vat of(String restaurantId, FactReader facts) throws CommittedState.Outdated {
-    return LastWriteRegisters.remembered(
-            SetVat.class, SetVat.KIND, SetVat::restaurantId, restaurantId, facts.committed())
-        .map(SetVat::vat)
-        .orElse(NONE);
+    return MenuRates.of(restaurantId, facts.committed()).vat();
   }
 
   /** Whether orders get the rates. Prices include tax only if the seller has a number. */
@@ -179,22 +187,12 @@ public record Vat(
         isAdded);
   }
 
-  /** The settings in which a dish has the rates of another, also at a table and on later days. */
-  public Vat withRatesLike(String itemId, String otherId) {
-    Map<String, TaxRate> dishes = new TreeMap<>(percents);
-    Map<String, TaxRate> atTable = new TreeMap<>(tablePercents);
-    dishes.compute(itemId, (any, before) -> percents.get(otherId));
-    atTable.compute(itemId, (any, before) -> tablePercents.get(otherId));
-    List<Change> planned = new ArrayList<>();
-    for (Change change : changes) {
-      if (!change.isForDish(itemId)) {
-        planned.add(change);
-      }
-      if (change.isForDish(otherId)) {
-        planned.add(
-            new Change(change.firstDay, change.of, itemId, null, change.percent, change.name));
-      }
-    }
+  /** The same settings with other rates for the dishes and their choices. */
+  Vat withRates(
+      Map<String, TaxRate> dishes,
+      Map<String, TaxRate> atTable,
+      Map<String, Map<String, TaxRate>> choices,
+      List<Change> planned) {
     return new Vat(
         number,
         name,
@@ -202,7 +200,7 @@ public record Vat(
         deliveryPercent,
         dishes,
         servicePercent,
-        options,
+        choices,
         planned,
         atTable,
         added);

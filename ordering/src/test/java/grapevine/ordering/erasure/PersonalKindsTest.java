@@ -64,7 +64,7 @@ class PersonalKindsTest {
       set-auto-pause set-outage-policy set-consent-box note-consent-export
       set-menu set-pause set-payment-methods set-profile set-quarter-limit set-shop-address
       set-option-group switch-choice set-heading-rules
-      set-stock set-stripe-account set-terms set-delivery-zones set-legal-texts set-vat set-offer
+      set-stock set-stripe-account set-terms set-delivery-zones set-legal-texts set-vat assign-rates set-offer
       pair-tablet remove-tablet record-log-position record-discrepancy settle-discrepancy record-late-cash
       list-early-sale
       record-late-sale set-marketplace-terms keep-access record-old-operators log-out-everywhere

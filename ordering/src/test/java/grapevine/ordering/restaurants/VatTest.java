@@ -35,19 +35,27 @@ class VatTest {
 
   @Test
   void a_dish_that_is_taxed_like_another_loses_its_own_rates_but_not_those_of_its_options() {
-    Vat after = BEFORE.withRatesLike("tea", "soup");
+    Vat after = withRatesLike("tea", "soup");
 
     assertThat(after.percents()).isEqualTo(Map.of("soup", LOW, "tea", LOW));
     assertThat(after.tablePercents()).isEqualTo(Map.of("soup", HIGH, "tea", HIGH));
     assertThat(after.changes())
         .containsExactly(
             OF_SOUP,
-            new Change("2027-04-01", Subject.DISH_AT_TABLE, "tea", null, LOW, null),
-            OF_LEMON);
+            OF_LEMON,
+            new Change("2027-04-01", Subject.DISH_AT_TABLE, "tea", null, LOW, null));
   }
 
   @Test
   void a_dish_that_is_taxed_like_itself_keeps_its_rates() {
-    assertThat(BEFORE.withRatesLike("tea", "tea")).isEqualTo(BEFORE);
+    assertThat(withRatesLike("tea", "tea")).isEqualTo(BEFORE);
+  }
+
+  private static Vat withRatesLike(String itemId, String otherId) {
+    return new MenuRates(BEFORE, List.of(), MenuRates.Assigned.NONE)
+        .with(
+            List.of(
+                new AssignRates.Assignment(TaxedItem.dish(itemId), TaxedItem.dish(otherId), null)))
+        .vat();
   }
 }

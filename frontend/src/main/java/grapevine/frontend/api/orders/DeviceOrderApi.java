@@ -15,6 +15,7 @@ import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderQuery.PreparedOrder;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.orders.Quote;
+import grapevine.ordering.restaurants.RestaurantQuery;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -79,11 +80,47 @@ record DeviceOrderApi(PlaceOrderApi placing) {
       return placing.carryOut(call, placement, seen);
     }
     LateSalePricing late = new LateSalePricing(placement.basket(), charged, prepared.quote());
-    Quote asCharged = late.quote(placement.atMillis());
+    return withAllRates(call, placement, late)
+        .thenCompose(
+            rated ->
+                placeAsCharged(
+                    call, placement, seen, request, tap, rated.quote(placement.atMillis())));
+  }
+
+  private static CompletableFuture<LateSalePricing> withAllRates(
+      ApiCallContext call, OrderToPlace placement, LateSalePricing late) {
+    if (!late.needsWithdrawnRates()) {
+      return CompletableFuture.completedFuture(late);
+    }
+    String id = placement.basket().restaurantId();
+    return call.ask(new RestaurantQuery.GetVat(id))
+        .thenCompose(
+            vat ->
+                call.ask(new RestaurantQuery.GetKitchen(id, call.viewer()))
+                    .thenApply(
+                        menu -> {
+                          late.addWithdrawnRates(
+                              menu.answer().kitchen(),
+                              vat.answer().vat(),
+                              placement.channel(),
+                              placement.atMillis(),
+                              call.region());
+                          return late;
+                        }));
+  }
+
+  private CompletableFuture<Reply> placeAsCharged(
+      ApiCallContext call,
+      OrderToPlace placement,
+      QueryResult<PreparedOrder> seen,
+      DeviceOrderRequest request,
+      Tap tap,
+      Quote asCharged) {
+    ChargedPrices charged = Objects.requireNonNull(request.charged());
     DeviceSale sale = new DeviceSale(request.sequence(), 0, 0, request.takenOffline(tap));
     OrderToPlace recorded =
         placement.recording(sale, charged.cashStepPence(), asCharged.totalPence());
-    return new DeviceOrderCheck(call, tap, recorded, prepared, charged)
+    return new DeviceOrderCheck(call, tap, recorded, seen.answer(), charged)
         .run()
         .thenCompose(checked -> record(call, recorded, seen, asCharged));
   }

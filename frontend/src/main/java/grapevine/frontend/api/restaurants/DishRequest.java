@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.region.Region;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.TaxRate;
+import grapevine.ordering.restaurants.AssignRates.Assignment;
 import grapevine.ordering.restaurants.DishDetails;
 import grapevine.ordering.restaurants.DishRules;
 import grapevine.ordering.restaurants.Menu;
@@ -11,9 +13,11 @@ import grapevine.ordering.restaurants.MenuChoice;
 import grapevine.ordering.restaurants.MenuSorting;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.StaffDishView;
+import grapevine.ordering.restaurants.TaxedItem;
 import grapevine.ordering.restaurants.Variants;
 import grapevine.ordering.text.DishNumberParser;
 import grapevine.ordering.text.TextCleaner;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,7 +31,10 @@ import java.util.Optional;
  *     region's allergens. Otherwise an empty list means that the allergens are unknown
  * @param optionGroupIds not written if it is null, like the fields after it, because stored request
  *     hashes depend on that
- * @param taxesLike the id of a dish whose tax rates this one gets
+ * @param taxesLike the id of a dish whose tax rates this one gets. An empty one keeps a dish
+ *     without a rate off sale until somebody chooses
+ * @param taxPercent the dish's rate from now on. With neither, a new dish gets the rates that its
+ *     category or the whole menu shares
  */
 public record DishRequest(
     String category,
@@ -43,7 +50,8 @@ public record DishRequest(
     @JsonInclude(JsonInclude.Include.NON_NULL) Rules rules,
     @JsonInclude(JsonInclude.Include.NON_NULL) String number,
     @JsonInclude(JsonInclude.Include.NON_NULL) String kitchenName,
-    @JsonInclude(JsonInclude.Include.NON_NULL) String taxesLike) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) String taxesLike,
+    @JsonInclude(JsonInclude.Include.NON_NULL) BigDecimal taxPercent) {
 
   /** The conditions on which a dish is sold; see {@link DishRules}. */
   record Rules(AvailabilityRequest availability, Long collectionPricePence, Boolean adultsOnly) {
@@ -152,7 +160,7 @@ public record DishRequest(
   DishRequest within(RestaurantConfiguration kitchen, String itemId) {
     requireFreeNumber(kitchen, itemId);
     RestaurantEditErrors.unless(
-        taxesLike == null || kitchen.dish(taxesLike).isPresent(),
+        taxesLike == null || taxesLike.isEmpty() || kitchen.dish(taxesLike).isPresent(),
         "/taxesLike",
         "The menu has no dish with this id.");
     for (int i = 0; optionGroupIds != null && i < optionGroupIds.size(); i++) {
@@ -192,7 +200,26 @@ public record DishRequest(
         rules,
         number,
         kitchenName,
-        taxesLike);
+        taxesLike,
+        taxPercent);
+  }
+
+  List<Assignment> statedRates(String itemId) {
+    TaxedItem dish = TaxedItem.dish(itemId);
+    if (taxPercent == null) {
+      return taxesLike == null
+          ? List.of()
+          : List.of(
+              new Assignment(dish, taxesLike.isEmpty() ? null : TaxedItem.dish(taxesLike), null));
+    }
+    RestaurantEditErrors.unless(
+        taxesLike == null, "/taxPercent", "Give either taxPercent or taxesLike.");
+    Optional<TaxRate> rate = TaxRate.ofPercent(taxPercent);
+    RestaurantEditErrors.unless(
+        rate.isPresent(),
+        "/taxPercent",
+        "The rate must be from 0 to 100, with at most four decimals, such as 20 or 8.875.");
+    return List.of(new Assignment(dish, null, rate.orElseThrow()));
   }
 
   /** An owner who edits only the price of a dish says nothing about allergens. */

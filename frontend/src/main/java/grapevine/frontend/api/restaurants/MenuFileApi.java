@@ -34,9 +34,9 @@ import grapevine.menus.SkippedRow;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.restaurants.MenuRates;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.RestaurantEdit;
-import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.Vat;
 import java.util.ArrayList;
 import java.util.List;
@@ -181,15 +181,16 @@ final class MenuFileApi {
       byte[] body,
       ImportOptions wanted,
       boolean isDryRun) {
-    // Only added tax and named taxes change how a file is read.
-    return call.ask(new RestaurantQuery.GetVat(kitchen.restaurantId()))
-        .thenApply(seen -> seen.answer().vat())
-        .thenCompose(vat -> reader.run(() -> preview(call, body, wanted, kitchen, vat, isDryRun)))
+    return VatApi.rates(call, kitchen.restaurantId())
         .thenCompose(
-            file ->
-                isDryRun
-                    ? CompletableFuture.completedFuture(Reply.json(200, file))
-                    : save(call, kitchen, body, file, wanted));
+            rates ->
+                reader
+                    .run(() -> preview(call, body, wanted, kitchen, rates, isDryRun))
+                    .thenCompose(
+                        file ->
+                            isDryRun
+                                ? CompletableFuture.completedFuture(Reply.json(200, file))
+                                : save(call, kitchen, rates, body, file, wanted)));
   }
 
   private static Preview preview(
@@ -197,8 +198,9 @@ final class MenuFileApi {
       byte[] body,
       ImportOptions wanted,
       RestaurantConfiguration kitchen,
-      Vat vat,
+      MenuRates rates,
       boolean isDryRun) {
+    Vat vat = rates.vat();
     Language language = call.request().language();
     MenuImportResult read =
         MenuFileReader.read(
@@ -219,26 +221,38 @@ final class MenuFileApi {
                           "acceptHours must name a heading of the file that has hours in its name. A dry run lists them in proposedHours.")));
     }
     List<ImportedDish> dishes = ImportedHours.with(file.dishes(), accepted);
+    MenuImportResult understood = file.with(dishes, List.of());
     return new Preview(
-        file.with(
-            dishes, isDryRun ? warnings(kitchen, dishes, wanted.replaces, language) : List.of()),
+        isDryRun ? withWarnings(call, kitchen, rates, understood, wanted.replaces) : understood,
         ImportedHours.proposed(dishes, kitchen));
   }
 
-  /** What saving the dishes would report, or why it would be refused. */
-  private static List<String> warnings(
+  /** The file with what saving it would report, or why it would be refused. */
+  private static MenuImportResult withWarnings(
+      ApiCallContext call,
       RestaurantConfiguration kitchen,
-      List<ImportedDish> dishes,
-      boolean replaces,
-      Language language) {
+      MenuRates rates,
+      MenuImportResult file,
+      boolean replaces) {
+    Language language = call.request().language();
     try {
-      return MenuMerge.of(kitchen, dishes, replaces).warningsIn(language);
+      MenuMerge.Merged merged = MenuMerge.of(kitchen, file.dishes(), replaces);
+      return reported(
+          file, merged, VatImport.rates(call, rates, kitchen, file.dishes(), merged), language);
     } catch (IllegalArgumentException invalid) {
-      return List.of(
-          language.text(
-              "The file cannot be saved, because a dish is not valid: {{reason}}.",
-              Map.of("reason", Phrase.of(invalid).in(language))));
+      return file.with(
+          file.dishes(),
+          List.of(
+              language.text(
+                  "The file cannot be saved, because a dish is not valid: {{reason}}.",
+                  Map.of("reason", Phrase.of(invalid).in(language)))));
     }
+  }
+
+  private static MenuImportResult reported(
+      MenuImportResult file, MenuMerge.Merged merged, RatesOfEdit rates, Language language) {
+    return VatImport.withOffSale(
+        file.with(file.dishes(), merged.warningsIn(language)), rates, language);
   }
 
   private static PriceUnit prices(QueryParameters parameters) {
@@ -268,6 +282,7 @@ final class MenuFileApi {
   private CompletableFuture<Reply> save(
       ApiCallContext call,
       RestaurantConfiguration kitchen,
+      MenuRates ratesBefore,
       byte[] body,
       Preview preview,
       ImportOptions wanted) {
@@ -276,6 +291,7 @@ final class MenuFileApi {
       throw refusal(file.refused(), call.region()).refused();
     }
     MenuMerge.Merged merged = merge(kitchen, file.dishes(), wanted.replaces);
+    RatesOfEdit rates = VatImport.rates(call, ratesBefore, kitchen, file.dishes(), merged);
     Reply done =
         Reply.json(
             200,
@@ -286,7 +302,7 @@ final class MenuFileApi {
                 merged.removed(),
                 merged.unchanged(),
                 file.left(),
-                file.with(file.dishes(), merged.warningsIn(call.request().language())).reading(),
+                reported(file, merged, rates, call.request().language()).reading(),
                 preview.proposedHours));
     // The same file means something else with other parameters, so it is another request.
     Hash128 hash = DerivedIds.requestHash(call.request().path() + " " + wanted.asText(), body);
@@ -300,16 +316,16 @@ final class MenuFileApi {
                   Map.of("max", SoldOutImport.SWITCHES_MAX)))
           .refused();
     }
-    CompletableFuture<?> saved =
-        merged.changesNothing()
-            ? CompletableFuture.completedFuture(null)
-            : call.update(call.callId(), hash, edit(call, kitchen, merged));
-    return saved
+    RestaurantEdit edit = merged.changesNothing() ? null : edit(call, kitchen, merged);
+    return rates
+        .saveBefore(
+            hash,
+            () ->
+                edit == null
+                    ? CompletableFuture.completedFuture(null)
+                    : call.update(call.callId(), hash, edit))
         .thenCompose(menu -> soldOut.send(call, hash))
-        .thenCompose(
-            switched ->
-                new VatImport(kitchen.restaurantId(), file.dishes(), merged).send(call, hash))
-        .thenApply(taxed -> done);
+        .thenApply(switched -> done);
   }
 
   private RestaurantEdit edit(

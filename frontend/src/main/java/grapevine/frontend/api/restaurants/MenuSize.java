@@ -30,32 +30,15 @@ final class MenuSize {
 
   /** An edit that makes the menu smaller is always allowed, so that an owner can mend it. */
   static void check(RestaurantConfiguration kitchen, RestaurantEdit edit) {
-    MenuSize after = new MenuSize(kitchen);
-    if (!after.apply(edit) || after.groups.isEmpty()) {
+    RestaurantConfiguration after = kitchen.after(edit);
+    if (after.equals(kitchen) || after.optionGroups().isEmpty()) {
       return;
     }
-    long bytes = after.bytes();
+    long bytes = new MenuSize(after).bytes();
     if (bytes > BYTES_MAX && bytes > new MenuSize(kitchen).bytes()) {
       throw ProblemCode.MENU_FULL.refused(
           "The menu would be larger than 3.5 MiB. Each shared option group counts once for each of its dishes, so use fewer choices, or give large groups to fewer dishes.");
     }
-  }
-
-  /** Returns false if the edit changes neither dishes nor groups. */
-  private boolean apply(RestaurantEdit edit) {
-    if (edit instanceof RestaurantEdit.AddDish add) {
-      dishes.put(add.itemId(), add.dish());
-    } else if (edit instanceof RestaurantEdit.EditDish change) {
-      dishes.put(change.itemId(), change.dish());
-    } else if (edit instanceof RestaurantEdit.SetOptionGroup set) {
-      groups.compute(set.groupId(), (id, old) -> set.group());
-    } else if (edit instanceof RestaurantEdit.SetMenu menu) {
-      menu.dishes().forEach(dish -> dishes.put(dish.itemId(), dish.dish()));
-      menu.optionGroups().forEach(group -> groups.put(group.id(), group));
-    } else {
-      return false;
-    }
-    return true;
   }
 
   private long bytes() {

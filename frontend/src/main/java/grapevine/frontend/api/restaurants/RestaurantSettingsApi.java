@@ -14,8 +14,10 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.restaurants.AssignRates.Assignment;
 import grapevine.ordering.restaurants.DishDetails;
 import grapevine.ordering.restaurants.DishRenaming;
+import grapevine.ordering.restaurants.MenuRates;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantProfile;
@@ -23,6 +25,7 @@ import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.StaffDishView;
 import grapevine.ordering.text.WeeklyHoursParser;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +43,7 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
     router
         .bind("listDishes", request -> calls.answer(request, RestaurantSettingsApi::listDishes))
         .bind("addDish", calls.write(this::add))
-        .bind("getDish", request -> shown(request, kitchen -> dish(request, kitchen)))
+        .bind("getDish", request -> calls.answer(request, RestaurantSettingsApi::getDish))
         .bind("updateDish", calls.repeatableWrite(this::editDish))
         .bind("setDishAvailability", calls.repeatableWrite(this::switchDish))
         .bind("getOpeningHours", request -> shown(request, RestaurantSettingsApi::hours))
@@ -78,10 +81,12 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
                   new RestaurantEdit.AddDish(restaurantId, itemId, details, now());
               return saveDish(call, body, kitchen, itemId, edit);
             })
-        .thenApply(
+        .thenCompose(
             kitchen ->
-                Reply.json(201, requireDish(kitchen, itemId))
-                    .with("Location", call.request().path() + "/" + itemId));
+                ApiCallContext.afterAWrite(
+                    ShownDish.read(call, kitchen, requireDish(kitchen, itemId))))
+        .thenApply(
+            dish -> Reply.json(201, dish).with("Location", call.request().path() + "/" + itemId));
   }
 
   private CompletableFuture<Reply> editDish(ApiCallContext call) {
@@ -100,23 +105,35 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
         .thenApply(dish -> Reply.json(200, dish));
   }
 
-  /** The tax rates go first, so that a new dish is never on sale without them. */
   private static CompletableFuture<RestaurantConfiguration> saveDish(
       ApiCallContext call,
       DishRequest body,
       RestaurantConfiguration kitchen,
       String itemId,
       RestaurantEdit edit) {
+    return makeWithRates(call, body, kitchen, edit, body.statedRates(itemId));
+  }
+
+  private static CompletableFuture<RestaurantConfiguration> makeWithRates(
+      ApiCallContext call,
+      Object body,
+      RestaurantConfiguration kitchen,
+      RestaurantEdit edit,
+      List<Assignment> stated) {
     MenuSize.check(kitchen, edit);
-    if (body.taxesLike() == null) {
-      return make(call, body, edit);
-    }
-    return VatApi.copyRates(call, body, kitchen, itemId)
-        .thenCompose(taxed -> ApiCallContext.afterAWrite(make(call, body, edit)));
+    return RatesOfEdit.of(call, kitchen, edit, stated)
+        .thenCompose(
+            rates -> rates.saveBefore(call.requestHash(body), () -> make(call, body, edit)));
+  }
+
+  private static CompletableFuture<Reply> getDish(ApiCallContext call) {
+    return kitchen(call, PathIds.restaurant(call.request()))
+        .thenCompose(kitchen -> ShownDish.read(call, kitchen, dish(call.request(), kitchen)))
+        .thenApply(dish -> Reply.json(200, dish));
   }
 
   /** Returns the edited dish. */
-  private CompletableFuture<StaffDishView> renameInDeals(
+  private CompletableFuture<ShownDish> renameInDeals(
       ApiCallContext call,
       DishRequest body,
       StaffDishView before,
@@ -124,7 +141,7 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
     StaffDishView after = requireDish(kitchen, before.id());
     return sendInTurn(
             call, call.requestHash(body), new DishRenaming(before, after).edits(kitchen, now()))
-        .thenApply(last -> after);
+        .thenCompose(last -> ApiCallContext.afterAWrite(ShownDish.read(call, kitchen, after)));
   }
 
   /**
@@ -239,6 +256,9 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
         .thenCompose(
             kitchen -> {
               RestaurantEdit edit = plan.of(body, kitchen);
+              if (edit instanceof RestaurantEdit.SetOptionGroup) {
+                return makeWithRates(call, body, kitchen, edit, List.of());
+              }
               MenuSize.check(kitchen, edit);
               return make(call, body, edit);
             });
@@ -283,7 +303,10 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
 
   private static CompletableFuture<Reply> listDishes(ApiCallContext call) {
     return kitchen(call, PathIds.restaurant(call.request()))
-        .thenApply(kitchen -> Reply.json(200, dishes(kitchen)));
+        .thenCompose(
+            kitchen ->
+                VatApi.rates(call, kitchen.restaurantId())
+                    .thenApply(rates -> Reply.json(200, dishes(kitchen, rates))));
   }
 
   /** How many more dishes the owner can add one by one. */
@@ -292,9 +315,9 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
     return Math.max(inAnyMenu, Bounds.MENU_DISHES - kitchen.dishes().size());
   }
 
-  private static Map<String, Object> dishes(RestaurantConfiguration kitchen) {
+  private static Map<String, Object> dishes(RestaurantConfiguration kitchen, MenuRates rates) {
     Map<String, Object> shown = of(kitchen);
-    shown.put("items", kitchen.dishes());
+    shown.put("items", ShownDish.all(kitchen, rates));
     shown.put("added", kitchen.added());
     shown.put("addedMax", Bounds.DISHES_ADDED);
     shown.put("roomLeft", roomLeft(kitchen));

@@ -1,8 +1,8 @@
 package grapevine.frontend.api.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import grapevine.common.Hash128;
 import grapevine.common.region.Region;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterEndpointWrapper;
@@ -14,19 +14,19 @@ import grapevine.ordering.TaxRate;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.MenuChoice;
+import grapevine.ordering.restaurants.MenuRates;
 import grapevine.ordering.restaurants.MenuSorting;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.SetVat;
 import grapevine.ordering.restaurants.StaffDishView;
+import grapevine.ordering.restaurants.TaxedItem;
 import grapevine.ordering.restaurants.Vat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /**
  * Shows and edits a restaurant's VAT settings. Editing VAT settings is a causal update, so it works
@@ -67,26 +67,42 @@ record VatApi(ClusterEndpointWrapper calls) {
       List<Tax> taxes,
       TaxRate tablePercent,
       List<Tax> tableTaxes,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean offSale,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Option> options) {}
 
   /** A choice that adds to the price of its dish. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  private record Option(String id, String group, String name, TaxRate percent, List<Tax> taxes) {}
+  private record Option(
+      String id,
+      String group,
+      String name,
+      TaxRate percent,
+      List<Tax> taxes,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean offSale) {}
 
   /**
-   * @param vat as it is today
+   * @param rates as they are today
+   * @param offSale also has the dishes whose first rate was entered ahead, and has begun since.
+   *     They stay off sale until the settings are saved again
    */
-  private record VatSettings(RestaurantConfiguration kitchen, Vat vat, Region region) {
-    static VatSettings today(ApiCallContext call, RestaurantConfiguration kitchen, Vat vat) {
+  private record VatSettings(
+      RestaurantConfiguration kitchen, MenuRates rates, Set<TaxedItem> offSale, Region region) {
+    static VatSettings today(
+        ApiCallContext call, RestaurantConfiguration kitchen, MenuRates rates) {
       return new VatSettings(
-          kitchen, vat.on(Vat.dayAt(call.nowMillis(), call.zone())), call.region());
+          kitchen,
+          rates.on(Vat.dayAt(call.nowMillis(), call.zone())),
+          rates.offSaleIn(kitchen),
+          call.region());
     }
 
     Reply reply() {
+      Vat vat = rates.vat();
+
       List<Dish> dishes =
           MenuSorting.byHeading(kitchen.dishes(), StaffDishView::category).values().stream()
               .flatMap(List::stream)
-              .map(this::shown)
+              .map(dish -> shown(dish, vat))
               .toList();
       return Reply.json(
           200,
@@ -105,7 +121,7 @@ record VatApi(ClusterEndpointWrapper calls) {
               vat.changes()));
     }
 
-    private Dish shown(StaffDishView dish) {
+    private Dish shown(StaffDishView dish, Vat vat) {
       Map<String, TaxRate> rates = vat.options().getOrDefault(dish.id(), Map.of());
       List<Option> options = new ArrayList<>();
       for (Menu.Option group : kitchen.optionsOf(dish)) {
@@ -117,7 +133,8 @@ record VatApi(ClusterEndpointWrapper calls) {
                     group.name(),
                     choice.name(),
                     TaxRate.sum(rates.get(choice.id())),
-                    named(rates.get(choice.id()))));
+                    named(rates.get(choice.id())),
+                    offSale.contains(new TaxedItem(dish.id(), choice.id()))));
           }
         }
       }
@@ -129,6 +146,7 @@ record VatApi(ClusterEndpointWrapper calls) {
           named(vat.percents().get(dish.id())),
           TaxRate.sum(vat.tablePercents().get(dish.id())),
           named(vat.tablePercents().get(dish.id())),
+          offSale.contains(TaxedItem.dish(dish.id())),
           options);
     }
   }
@@ -148,58 +166,28 @@ record VatApi(ClusterEndpointWrapper calls) {
     return stated(call, Permission.MANAGE)
         .thenCompose(
             now -> {
-              Vat vat =
-                  body.onto(
-                      now.vat, now.kitchen, VatRequest.Today.of(call), call.region().conventions());
-              SetVat set = new SetVat(now.kitchen.restaurantId(), vat, call.nowMillis());
+              VatRequest.Today today = VatRequest.Today.of(call);
+              Vat vat = body.onto(now.rates.vat(), now.kitchen, today, call.region().conventions());
+              List<TaxedItem> offSale =
+                  call.level() < FeatureLevel.ASSIGNED_RATES
+                      ? List.of()
+                      : body.offSale(now.rates, today);
+              SetVat set =
+                  VatRequest.saving(
+                      new MenuRates(vat, offSale, now.rates.assigned()),
+                      now.kitchen,
+                      call.nowMillis());
               return call.update(body, set)
                   .thenCompose(
                       done -> call.readBack(new RestaurantQuery.GetVat(now.kitchen.restaurantId())))
                   .thenApply(
-                      seen -> VatSettings.today(call, now.kitchen, seen.answer().vat()).reply());
+                      seen -> VatSettings.today(call, now.kitchen, seen.answer().rates()).reply());
             });
   }
 
-  /** Gives a dish, which may not exist yet, the rates of the one that the request names. */
-  static CompletableFuture<?> copyRates(
-      ApiCallContext call, DishRequest body, RestaurantConfiguration kitchen, String itemId) {
-    Set<String> dishes =
-        kitchen.dishes().stream().map(StaffDishView::id).collect(Collectors.toSet());
-    UnaryOperator<Vat> copy =
-        today -> {
-          Vat vat = today.withRatesLike(itemId, body.taxesLike());
-          VatRequest.requireRoomForChanges(vat, "/taxesLike");
-          return vat;
-        };
-    return changeRates(call, call.requestHash(body), kitchen.restaurantId(), dishes, copy);
-  }
-
-  /**
-   * Changes the rates as a step of a menu's edit. It writes nothing if the change has no effect.
-   *
-   * @param change gets today's rates, without those of dishes that are not in {@code itemIds}
-   */
-  static CompletableFuture<?> changeRates(
-      ApiCallContext call,
-      Hash128 requestHash,
-      String restaurantId,
-      Set<String> itemIds,
-      UnaryOperator<Vat> change) {
+  static CompletableFuture<MenuRates> rates(ApiCallContext call, String restaurantId) {
     return call.ask(new RestaurantQuery.GetVat(restaurantId))
-        .thenCompose(
-            seen -> {
-              Vat today =
-                  seen.answer()
-                      .vat()
-                      .on(Vat.dayAt(call.nowMillis(), call.zone()))
-                      .only(itemIds, (dish, choice) -> true);
-              Vat vat = change.apply(today);
-              if (vat.equals(today)) {
-                return CompletableFuture.completedFuture(null);
-              }
-              SetVat set = new SetVat(restaurantId, vat, call.nowMillis());
-              return call.update(call.callIdOfStep("tax rates"), requestHash, set);
-            });
+        .thenApply(seen -> seen.answer().rates());
   }
 
   private static CompletableFuture<VatSettings> stated(ApiCallContext call, Permission needed) {
@@ -207,8 +195,6 @@ record VatApi(ClusterEndpointWrapper calls) {
     return CallerPermissions.require(call, needed, id)
         .thenCompose(allowed -> RestaurantSettingsApi.kitchen(call, id))
         .thenCompose(
-            kitchen ->
-                call.ask(new RestaurantQuery.GetVat(id))
-                    .thenApply(seen -> VatSettings.today(call, kitchen, seen.answer().vat())));
+            kitchen -> rates(call, id).thenApply(rates -> VatSettings.today(call, kitchen, rates)));
   }
 }

@@ -1,25 +1,25 @@
 package grapevine.frontend.api.restaurants;
 
-import grapevine.common.Hash128;
 import grapevine.common.region.Language;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.menus.ImportedDish;
 import grapevine.menus.MenuImportResult;
 import grapevine.ordering.TaxRate;
-import grapevine.ordering.restaurants.RestaurantEdit.MenuDish;
+import grapevine.ordering.restaurants.AssignRates.Assignment;
+import grapevine.ordering.restaurants.MenuRates;
+import grapevine.ordering.restaurants.RestaurantConfiguration;
+import grapevine.ordering.restaurants.StaffDishView;
+import grapevine.ordering.restaurants.TaxedItem;
 import grapevine.ordering.restaurants.Vat;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Sets the tax rates that a menu file states. Rates are not part of a menu's edit, so they take an
- * update of their own. An import never removes the rate of a dish, or a planned change.
+ * The tax rates of an import: those that the file states, and those that new dishes share with the
+ * menu. An import never removes the rate of a dish, or a planned change.
  */
 @NullMarked
 final class VatImport {
@@ -29,24 +29,15 @@ final class VatImport {
   private static final String NO_RATE =
       "This shop adds tax to its prices, but a dish that you import gets none until you set its rate. Check the taxes of new dishes after saving.";
 
-  private final String restaurantId;
-  private final Set<String> itemIds;
-  private final Map<String, TaxRate> rates = new TreeMap<>();
+  private static final String OFF_SALE =
+      "These stay off sale until you choose their tax rate on the kitchen’s page under Money: {{names}}.";
+  private static final int NAMES_MAX = 10;
 
-  VatImport(String restaurantId, List<ImportedDish> file, MenuMerge.Merged menu) {
-    this.restaurantId = restaurantId;
-    this.itemIds = menu.dishes().stream().map(MenuDish::itemId).collect(Collectors.toSet());
-    for (int i = 0; i < file.size(); i++) {
-      BigDecimal percent = file.get(i).taxPercent();
-      if (percent != null) {
-        rates.put(menu.ofFile().get(i).itemId(), TaxRate.ofPercent(percent).orElseThrow());
-      }
-    }
-  }
+  private VatImport() {}
 
   /**
-   * The file without the rates that the restaurant cannot take, and with a warning if dishes may be
-   * left without a rate.
+   * The file without the rates that the restaurant cannot take, and with a warning if the shop adds
+   * tax but has no rates yet.
    */
   static MenuImportResult checked(MenuImportResult file, Vat vat, Language language) {
     long stated = file.dishes().stream().filter(dish -> dish.taxPercent() != null).count();
@@ -55,33 +46,43 @@ final class VatImport {
           file.dishes().stream().map(ImportedDish::withoutTaxRate).toList(),
           List.of(language.text(NAMED_TAXES, Map.of())));
     }
-    return vat.added() && stated < file.dishes().size()
+    return vat.added() && stated == 0 && vat.percents().isEmpty()
         ? file.withNote(language.text(NO_RATE, Map.of()))
         : file;
   }
 
-  /** Call this after the menu is saved. */
-  CompletableFuture<?> send(ApiCallContext call, Hash128 requestHash) {
-    if (rates.isEmpty()) {
-      return CompletableFuture.completedFuture(null);
+  static RatesOfEdit rates(
+      ApiCallContext call,
+      MenuRates rates,
+      RestaurantConfiguration kitchen,
+      List<ImportedDish> file,
+      MenuMerge.Merged menu) {
+    List<Assignment> stated = new ArrayList<>();
+    for (int i = 0; i < file.size(); i++) {
+      BigDecimal percent = file.get(i).taxPercent();
+      if (percent != null) {
+        TaxedItem dish = TaxedItem.dish(menu.ofFile().get(i).itemId());
+        stated.add(new Assignment(dish, null, TaxRate.ofPercent(percent).orElseThrow()));
+      }
     }
-    return ApiCallContext.afterAWrite(
-        VatApi.changeRates(call, requestHash, restaurantId, itemIds, this::withRates));
+    return new RatesOfEdit(
+        call,
+        rates,
+        kitchen,
+        kitchen.with(
+            menu.dishes().stream().map(it -> StaffDishView.of(it.itemId(), it.dish())).toList(),
+            menu.groups()),
+        stated);
   }
 
-  private Vat withRates(Vat today) {
-    Map<String, TaxRate> percents = new TreeMap<>(today.percents());
-    percents.putAll(rates);
-    return new Vat(
-        today.number(),
-        today.name(),
-        today.address(),
-        today.deliveryPercent(),
-        percents,
-        today.servicePercent(),
-        today.options(),
-        today.changes(),
-        today.tablePercents(),
-        today.added());
+  /** The file with a note that names what will be off sale, if anything. */
+  static MenuImportResult withOffSale(MenuImportResult file, RatesOfEdit rates, Language language) {
+    List<String> names = rates.namesOffSale();
+    String some = String.join(", ", names.subList(0, Math.min(NAMES_MAX, names.size())));
+    return names.isEmpty()
+        ? file
+        : file.withNote(
+            language.text(
+                OFF_SALE, Map.of("names", names.size() > NAMES_MAX ? some + ", …" : some)));
   }
 }

@@ -10,9 +10,12 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.Tax;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.restaurants.MenuChoice;
+import grapevine.ordering.restaurants.MenuRates;
 import grapevine.ordering.restaurants.MenuSorting;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
+import grapevine.ordering.restaurants.SetVat;
 import grapevine.ordering.restaurants.StaffDishView;
+import grapevine.ordering.restaurants.TaxedItem;
 import grapevine.ordering.restaurants.Vat;
 import grapevine.ordering.text.FoldedText;
 import grapevine.ordering.text.TextCleaner;
@@ -25,6 +28,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -172,16 +176,39 @@ record VatRequest(
                 "A {{tax}} receipt needs your address, and your profile has none. Enter the address here.",
                 Map.of("tax", Phrase.of(country.taxName())))
             ::in);
-    RestaurantEditErrors.unless(
-        vat.optionCount() <= Vat.RATES_MAX,
-        "/rates",
-        "At most {{max}} options can have a rate of their own.",
-        Map.of("max", Vat.RATES_MAX));
-    requireRoomForChanges(vat, "/rates");
+    requireRoom(vat, "/rates");
     return vat;
   }
 
-  static void requireRoomForChanges(Vat vat, String pointer) {
+  /**
+   * What is off sale after this request. A choice is back once the request names it, even as one
+   * that follows its dish. A dish that loses its rate goes off sale.
+   */
+  List<TaxedItem> offSale(MenuRates before, Today today) {
+    Set<TaxedItem> items = new LinkedHashSet<>(before.offSale());
+    for (Rate rate : rates) {
+      if (rate.option != null
+          && (rate.firstDay == null || !dateOrNull(rate.firstDay).isAfter(today.date()))) {
+        items.remove(new TaxedItem(rate.which, rate.option));
+      }
+    }
+    // MenuRates drops those that still have a rate.
+    before.vat().percents().keySet().forEach(id -> items.add(TaxedItem.dish(id)));
+    return List.copyOf(items);
+  }
+
+  /** The update that replaces all settings, without the rates of what has left the menu. */
+  static SetVat saving(MenuRates rates, RestaurantConfiguration kitchen, long atMillis) {
+    MenuIds menu = MenuIds.of(kitchen);
+    return rates.toUpdate(kitchen.restaurantId(), menu.choices, atMillis);
+  }
+
+  static void requireRoom(Vat vat, String pointer) {
+    RestaurantEditErrors.unless(
+        vat.optionCount() <= Vat.RATES_MAX,
+        pointer,
+        "At most {{max}} options can have a rate of their own.",
+        Map.of("max", Vat.RATES_MAX));
     RestaurantEditErrors.unless(
         vat.changes().size() <= Vat.RATES_MAX,
         pointer,

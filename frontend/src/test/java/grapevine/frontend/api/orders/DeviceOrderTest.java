@@ -79,7 +79,51 @@ class DeviceOrderTest {
   }
 
   @Test
-  void a_dish_that_is_gone_keeps_its_name_and_gets_no_rate() {
+  void an_unknown_dish_gets_the_rate_that_all_dishes_have() {
+    assertThat(done(send("k1", sale("gone", 240))).at("/vat/0/vatPence").asInt()).isEqualTo(40);
+  }
+
+  @Test
+  void a_withdrawn_dish_keeps_its_rate_in_a_menu_with_several() {
+    shop.put("/vat", "{'rates':[{'of':'DISH','which':'%s','percent':5}]}".formatted(pie));
+    shop.put("/menu/items/" + pie, "{'onMenu':false}");
+
+    JsonNode order = done(send("k1", sale(pie, 630)));
+
+    assertThat(order.path("vat").findValuesAsText("vatPence")).containsExactly("30");
+    assertThat(warnings()).containsExactly("OFF_MENU 630");
+  }
+
+  @Test
+  void a_withdrawn_meal_deal_keeps_the_rates_of_its_dishes() {
+    shop.put("/vat", "{'rates':[{'of':'DISH','which':'%s','percent':0}]}".formatted(pie));
+    String step =
+        "{'name':'%1$s','min':1,'max':1,'choices':[{'name':'%1$s','dish':{'itemId':'%2$s'}}]}";
+    String body =
+        "{'category':'Deals','name':'Lunch','pricePence':900,'onMenu':false,'options':[%s,%s]}"
+            .formatted(step.formatted("Pie", pie), step.formatted("Ale", ale));
+    JsonNode deal =
+        done(
+            shop.post(
+                "/v1/restaurants/" + shop.id() + "/menu/items",
+                body.replace('\'', '"'),
+                shop.owner()));
+    ObjectNode sale = sale(deal.path("id").asText(), 900);
+    ((ObjectNode) sale.at("/counter/lines/0"))
+        .putArray("choices")
+        .add(deal.at("/options/0/choices/0/id"))
+        .add(deal.at("/options/1/choices/0/id"));
+
+    JsonNode order = done(send("k1", sale));
+
+    assertThat(order.path("vat").findValuesAsText("grossPence"))
+        .containsExactlyInAnyOrder("540", "360");
+    assertThat(order.path("vat").findValuesAsText("vatPence")).containsExactlyInAnyOrder("0", "60");
+  }
+
+  @Test
+  void an_unknown_dish_keeps_its_name_and_gets_no_rate_in_a_menu_with_several() {
+    shop.put("/vat", "{'rates':[{'of':'DISH','which':'%s','percent':5}]}".formatted(pie));
     JsonNode order = done(send("k1", sale("gone", 250)));
 
     assertThat(order.at("/lines/0/name").asText()).isEqualTo("As sold");

@@ -11,7 +11,7 @@ import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Shop;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.restaurants.SetVat;
+import grapevine.ordering.restaurants.AssignRates;
 import java.io.IOException;
 import java.util.Comparator;
 import org.jspecify.annotations.NullMarked;
@@ -139,7 +139,7 @@ class AddedTaxApiTest {
             frontEnd.cluster().rows().stream()
                 .sorted(Comparator.comparingLong(row -> row.lamport())))
         .filteredOn(row -> new String(row.body().bytes(), UTF_8).contains(cider))
-        .extracting(row -> SetVat.KIND.equals(row.indexEntry().kind()))
+        .extracting(row -> AssignRates.KIND.equals(row.indexEntry().kind()))
         .containsExactly(true, false);
   }
 

@@ -85,11 +85,12 @@ class MealDealApiTest {
             "Hot",
             "Burger meal",
             900,
-            "'options':[" + option("Drink", 1, choice("Cola", cola, 0)) + "]");
+            "'taxPercent':5,'options':[" + option("Drink", 1, choice("Cola", cola, 0)) + "]");
 
     JsonNode quote = shop.quote("ann", basket(meal, 1, "Cola"));
 
-    assertThat(rows(quote.path("vat"), "percent", "grossPence")).containsExactly("20 200", "- 700");
+    assertThat(rows(quote.path("vat"), "percent", "grossPence"))
+        .containsExactlyInAnyOrder("20 200", "5 700");
     assertThat(quote.at("/lines/0").has("allergens")).isFalse();
     assertThat(quote.at("/lines/0/diet")).isEmpty();
   }

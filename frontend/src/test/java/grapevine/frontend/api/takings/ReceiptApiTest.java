@@ -79,7 +79,7 @@ class ReceiptApiTest {
   }
 
   @Test
-  void edits_and_imports_keep_the_rates_and_a_new_dish_has_none() {
+  void edits_and_imports_keep_the_rates_and_a_new_dish_gets_that_of_its_category() {
     shop.put("/vat", "{" + REGISTERED + "," + RATES + "}");
 
     shop.put("/menu/items/" + pie, "{'category':'Hot','name':'Pie','pricePence':1100}");
@@ -99,9 +99,23 @@ class ReceiptApiTest {
                 .build()));
 
     JsonNode dishes = shop.get("/vat").path("dishes");
-    assertThat(rows(dishes, "name", "percent")).containsExactly("Pie 20", "Soup -", "Salad 0");
+    assertThat(rows(dishes, "name", "percent")).containsExactly("Pie 20", "Soup 20", "Salad 0");
     JsonNode receipt = receipt(collected(shop.basket(pie, dishes.at("/1/id").asText())));
-    assertThat(shares(receipt)).containsExactly("20 1200 200", "- 400 -");
+    assertThat(shares(receipt)).containsExactly("20 1600 267");
+  }
+
+  @Test
+  void a_dish_that_was_on_sale_before_the_first_rate_gets_no_vat_receipt() {
+    shop.put("/vat", "{'rates':[{'of':'ALL_DISHES'}]}");
+    String soup = shop.addDish("Hot", "Soup", 400);
+    shop.put(
+        "/vat",
+        "{'number':'GB123456789','address':'Here','rates':[{'of':'DISH','which':'%s','percent':20}]}"
+            .formatted(pie));
+
+    JsonNode receipt = receipt(collected(shop.basket(pie, soup)));
+
+    assertThat(shares(receipt)).containsExactly("20 1000 167", "- 400 -");
     assertThat(receipt.path("kind").asText()).isEqualTo("RECEIPT");
     assertThat(receipt.at("/notes/0").asText()).contains("some dishes have no stated rate");
   }

@@ -1,0 +1,194 @@
+package grapevine.ordering.restaurants;
+
+import grapevine.ordering.TaxRate;
+import grapevine.ordering.restaurants.AssignRates.Assignment;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.LastWriteRegisters;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.RowIndex;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A restaurant's tax rates: its newest {@link SetVat}, and then each {@link AssignRates} that this
+ * has not seen.
+ *
+ * @param offSale what is not sold until somebody chooses its rate; see {@link #offSaleIn}. A dish
+ *     that was on sale before the shop had rates, or before release 0.9.0, is not among them: the
+ *     pages ask for its rate
+ */
+@NullMarked
+public record MenuRates(Vat vat, List<TaxedItem> offSale, Assigned assigned) {
+  /** How many of the newest {@link AssignRates} are read. */
+  static final int UPDATES_MAX = 3_000;
+
+  public MenuRates {
+    Map<String, TaxRate> rated = vat.percents();
+    offSale =
+        vat.applies() && !rated.isEmpty()
+            ? offSale.stream()
+                .filter(item -> item.choiceId() != null || !rated.containsKey(item.itemId()))
+                .distinct()
+                .toList()
+            : List.of();
+  }
+
+  /**
+   * The {@link AssignRates} that were read.
+   *
+   * @param ids 64 bits of the call id of each
+   * @param unsavedUpdates how many of them the newest {@link SetVat} has not seen
+   * @param unsaved the assignments of those, the oldest first
+   */
+  public record Assigned(List<Long> ids, int unsavedUpdates, List<Assignment> unsaved) {
+    public static final Assigned NONE = new Assigned(List.of(), 0, List.of());
+  }
+
+  static MenuRates of(String restaurantId, CommittedState committed)
+      throws CommittedState.Outdated {
+    return committed.cached("rates/" + restaurantId, () -> read(restaurantId, committed));
+  }
+
+  static MenuRates read(String restaurantId, CommittedState committed)
+      throws CommittedState.Outdated {
+    Optional<SetVat> saved =
+        new LastWriteRegisters(committed)
+            .newest(
+                SetVat.class,
+                SetVat.KIND.register(restaurantId),
+                SetVat.KIND,
+                set -> set.restaurantId().equals(restaurantId));
+    Set<Long> seen = new HashSet<>(saved.map(SetVat::seenAssignments).orElse(List.of()));
+    List<Long> ids = new ArrayList<>();
+    List<AssignRates> unsaved = new ArrayList<>();
+    for (OperationRow row :
+        committed.newest(
+            RowIndex.SUBJECT,
+            AssignRates.KIND.register(restaurantId),
+            AssignRates.KIND,
+            ListCursor.START,
+            UPDATES_MAX)) {
+      ids.add(row.callId().high());
+      if (!seen.contains(row.callId().high())) {
+        row.as(AssignRates.class)
+            .filter(update -> update.restaurantId().equals(restaurantId))
+            .ifPresent(update -> unsaved.add(0, update));
+      }
+    }
+    List<Assignment> all = unsaved.stream().flatMap(it -> it.assignments().stream()).toList();
+    MenuRates rates =
+        new MenuRates(
+            saved.map(SetVat::vat).orElse(Vat.NONE),
+            saved.map(SetVat::offSale).orElse(List.of()),
+            new Assigned(ids, unsaved.size(), all));
+    // Most days have several updates, and each pass copies all rates.
+    Map<String, List<Assignment>> byDay = new TreeMap<>();
+    String day = "";
+    for (AssignRates update : unsaved) {
+      day = update.day().compareTo(day) > 0 ? update.day() : day;
+      byDay.computeIfAbsent(day, any -> new ArrayList<>()).addAll(update.assignments());
+    }
+    for (Map.Entry<String, List<Assignment>> ofDay : byDay.entrySet()) {
+      rates = rates.on(LocalDate.parse(ofDay.getKey())).with(ofDay.getValue());
+    }
+    return rates;
+  }
+
+  /** What is off sale in this menu. A meal deal is not while its dishes share its whole price. */
+  public Set<TaxedItem> offSaleIn(RestaurantConfiguration kitchen) {
+    Set<TaxedItem> items = new HashSet<>(offSale);
+    List<String> deals =
+        kitchen.dishes().stream()
+            .filter(
+                dish ->
+                    items.contains(TaxedItem.dish(dish.id()))
+                        && MealDeals.isDeal(kitchen.optionsOf(dish)))
+            .map(StaffDishView::id)
+            .toList();
+    if (!deals.isEmpty()) {
+      Menu menu = new Menu(kitchen.restaurantId(), false, kitchen.withAllOnMenu().categories());
+      deals.stream()
+          .filter(id -> MealDeals.costsOnlyItsParts(menu, menu.find(id).orElseThrow().item()))
+          .forEach(id -> items.remove(TaxedItem.dish(id)));
+    }
+    return items;
+  }
+
+  /** As {@link Vat#on}. */
+  public MenuRates on(LocalDate day) {
+    return new MenuRates(vat.on(day), offSale, assigned);
+  }
+
+  public MenuRates with(List<Assignment> assignments) {
+    Map<String, TaxRate> dishes = new TreeMap<>(vat.percents());
+    Map<String, TaxRate> atTable = new TreeMap<>(vat.tablePercents());
+    Map<String, Map<String, TaxRate>> choices = new TreeMap<>();
+    vat.options().forEach((dish, rates) -> choices.put(dish, new TreeMap<>(rates)));
+    List<Vat.Change> changes = new ArrayList<>(vat.changes());
+    Set<TaxedItem> waiting = new LinkedHashSet<>(offSale);
+    for (Assignment assignment : assignments) {
+      TaxedItem to = assignment.to();
+      TaxedItem like = assignment.like();
+      // Concurrent updates can add more dishes than a menu may have.
+      boolean hasRoom = dishes.size() < Vat.DISHES_MAX || dishes.containsKey(to.itemId());
+      // The constructor drops each dish that has a rate in the end.
+      waiting.add(to);
+      if (hasRoom && assignment.percent() != null) {
+        dishes.put(to.itemId(), assignment.percent());
+      } else if (hasRoom && like != null) {
+        if (to.choiceId() == null) {
+          dishes.compute(to.itemId(), (id, old) -> dishes.get(like.itemId()));
+          atTable.compute(to.itemId(), (id, old) -> atTable.get(like.itemId()));
+        } else {
+          Map<String, TaxRate> others = choices.getOrDefault(like.itemId(), new TreeMap<>());
+          choices
+              .computeIfAbsent(to.itemId(), id -> new TreeMap<>())
+              .compute(to.choiceId(), (id, old) -> others.get(like.choiceId()));
+          waiting.remove(to);
+        }
+        List<Vat.Change> copies =
+            changes.stream().filter(it -> it.isFor(like)).map(it -> it.copyFor(to)).toList();
+        changes.removeIf(it -> it.isFor(to));
+        changes.addAll(copies);
+      }
+    }
+    return new MenuRates(
+        vat.withRates(dishes, atTable, choices, changes), List.copyOf(waiting), assigned);
+  }
+
+  /** Whether a {@link SetVat} must save the assignments, before there are too many to read. */
+  public boolean needsSaving() {
+    return assigned.unsavedUpdates > UPDATES_MAX * 2 / 3
+        || assigned.unsaved.size() > 5 * AssignRates.ASSIGNMENTS_MAX;
+  }
+
+  /**
+   * The update that saves these rates, without those of items that the menu lacks. An item gets its
+   * rate before it joins the menu, so the unsaved assignments to such items are kept.
+   *
+   * @param menu the ids of the choices that have a price, by the id of each dish
+   */
+  public SetVat toUpdate(String restaurantId, Map<String, Set<String>> menu, long atMillis) {
+    Predicate<TaxedItem> isInMenu =
+        item -> {
+          Set<String> choices = menu.get(item.itemId());
+          return choices != null && (item.choiceId() == null || choices.contains(item.choiceId()));
+        };
+    Vat kept =
+        vat.only(menu.keySet(), (dish, choice) -> isInMenu.test(new TaxedItem(dish, choice)));
+    MenuRates saved =
+        new MenuRates(kept, offSale.stream().filter(isInMenu).toList(), assigned)
+            .with(assigned.unsaved.stream().filter(it -> !isInMenu.test(it.to())).toList());
+    return new SetVat(restaurantId, saved.vat, atMillis, saved.offSale, assigned.ids);
+  }
+}

@@ -4066,7 +4066,7 @@ paths:
         '401': {$ref: '#/components/responses/NoSession'}
         '403': {$ref: '#/components/responses/NotAllowed'}
         '404': {$ref: '#/components/responses/NoSuchOrder'}
-        '409': {$ref: '#/components/responses/PastThat'}
+        '409': {$ref: '#/components/responses/NotShortened'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
         '422': {$ref: '#/components/responses/KeyReused'}
@@ -8887,6 +8887,12 @@ components:
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [ILLEGAL_MOVE]}}}]}}}
+    NotShortened:
+      description: The order's status does not allow this, or its lines have moved.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [ILLEGAL_MOVE, ORDER_CHANGED]}}}]}}}
     NotAmended:
       description: The order's state does not allow this change, or a dish has just run out.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -11673,7 +11679,8 @@ components:
         totalPence: {type: integer, minimum: 0}
         toCollectPence: {type: integer, minimum: 0}
         refundablePence: {type: integer, minimum: 0, description: As in `balance`}
-        amendments: {type: integer, minimum: 0, description: How many amendments the order had}
+        amendments: {type: integer, minimum: 0, description: 'How many amendments the order had. Concurrent ones can move each other''s lines. A removal or
+          a refund that names such a line needs the present number, or is refused with ORDER_CHANGED'}
     RefundQuote:
       type: object
       additionalProperties: false
@@ -12059,6 +12066,7 @@ components:
             properties:
               line: {type: integer, minimum: 0, maximum: 49, description: 'The index of the line in the order, starting at 0'}
               quantity: {type: integer, minimum: 0, maximum: 99, description: The quantity that remains}
+        shown: {$ref: '#/components/schemas/Shown', description: Only `amendments` counts}
         reason: {anyOf: [{$ref: '#/components/schemas/Note'}, {type: 'null'}]}
     RequiredReason:
       type: object

@@ -73,6 +73,15 @@ class OrdersForLaterCommandsTest extends ClientTestBase {
   }
 
   @Test
+  void a_removal_can_say_how_many_amendments_its_user_has_seen() throws Exception {
+    client.becomeGuest();
+    client.respond(ApiBodies.ORDER);
+    assertThat(client.runFirst("shorten", "o-77", "3=0", "--amendments", "2")).isZero();
+    assertThat(client.first.takeRequest().getBody().utf8())
+        .contains("\"shown\":{\"amendments\":2}");
+  }
+
+  @Test
   void lines_that_ran_out_are_counted_as_people_count_them() throws Exception {
     client.becomeGuest();
     client.respond(ApiBodies.ORDER);

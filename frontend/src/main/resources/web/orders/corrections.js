@@ -26,7 +26,7 @@ export function shortening(order, command) {
     if (changed().length === 0) {
       left[0].input.focus();
     } else if (await soldOut.save()) {
-      await command('shorten', {lines: changed(), reason: why.input.value.trim() || undefined});
+      await command('shorten', {lines: changed(), reason: why.input.value.trim() || undefined, shown: {amendments: order.amendments?.length ?? 0}});
     }
   };
   const form = h('form', {class: 'reason', hidden: true, onsubmit: submitted(() => unlessBusy(form, submit)), oninput: () => isDone || soldOut.offer(changed())},

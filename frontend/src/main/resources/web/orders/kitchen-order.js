@@ -185,7 +185,7 @@ function commands(order, command, latest, minutes, kept) {
   const cancel = kept('cancel', [], () => cancelForm(order, command, reasonsToEnd(order)));
   const later = button(t('Add 10 minutes'), () => command('delay', () => ({readyAt: laterThan(latest().readyAt)})), {class: 'quiet', 'data-do': 'delay'});
   // Once a paid order is ready, removing a dish refunds it, and the form has to say so.
-  const short = kept('shorten', [order.lines, order.status === 'READY' && isPaidOnline(order)], () => shortening(order, command));
+  const short = kept('shorten', [order.lines, order.amendments?.length, order.status === 'READY' && isPaidOnline(order)], () => shortening(order, command));
   const done = order.service === 'COLLECTION' ? completion(order, command, true) : null;
   switch (order.status) {
     case 'ACCEPTED': return [answered(null, [startCooking(order, command), later, short.open], cancel), short.form];

@@ -178,11 +178,18 @@ final class KitchenCommands {
               paramLabel = "TEXT",
               description = "The reason; the customer sees it.")
           String reason,
+      @Option(
+              names = "--amendments",
+              paramLabel = "N",
+              description =
+                  "How many amendments the order had when you read it (shown.amendments). Needed if two devices have added dishes at once.")
+          Integer amendments,
       @Mixin ApiWriteMixin call) {
     if (left.keySet().stream().anyMatch(line -> line < 1)) {
       throw new UsageException("the first line is 1, as in 1=0");
     }
-    return call.writeOrWait(Requests.shorten(order.id(), left, reason), OrderText::answered);
+    return call.writeOrWait(
+        Requests.shorten(order.id(), left, reason, amendments), OrderText::answered);
   }
 
   @Command(

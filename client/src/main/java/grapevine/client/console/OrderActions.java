@@ -104,7 +104,7 @@ final class OrderActions {
     }
     String[] numbers = line.split(" +", -1);
     Map<Integer, Integer> left = Map.of(Integer.valueOf(numbers[0]), Integer.valueOf(numbers[1]));
-    return write(Requests.shorten(id(first(arguments)), left, null), this::moved);
+    return write(Requests.shorten(id(first(arguments)), left, null, null), this::moved);
   }
 
   Instant time(String text, Duration longest) {

@@ -84,13 +84,19 @@ public final class Requests {
    *
    * @param left how many are left, by the number of the line as people count, from 1
    * @param reason null if there is none
+   * @param amendments how many the user has seen; null if they have not said
    */
-  public static Request shorten(String orderId, Map<Integer, Integer> left, String reason) {
+  public static Request shorten(
+      String orderId, Map<Integer, Integer> left, String reason, Integer amendments) {
+    record Shown(int amendments) {}
     record Line(int line, int quantity) {}
-    record QuantityReduction(List<Line> lines, String reason) {}
+    record QuantityReduction(List<Line> lines, String reason, Shown shown) {}
     List<Line> lines = new ArrayList<>();
     left.forEach((line, quantity) -> lines.add(new Line(line - 1, quantity)));
-    return move(orderId, "shorten", new QuantityReduction(lines, reason));
+    return move(
+        orderId,
+        "shorten",
+        new QuantityReduction(lines, reason, amendments == null ? null : new Shown(amendments)));
   }
 
   public static Request orderMessages(String orderId) {

@@ -47,6 +47,9 @@ public final class FeatureLevel {
   /** New dishes and choices get their tax rates by an update of their own, or are off sale. */
   public static final int ASSIGNED_RATES = 13;
 
+  /** The answer with an order says which of its lines concurrent amendments have moved. */
+  public static final int AMBIGUOUS_LINES = 13;
+
   /** The previous release would never resume a restaurant whose owner has not chosen the pause. */
   public static final int PAUSE_BY_DEFAULT = 13;
 

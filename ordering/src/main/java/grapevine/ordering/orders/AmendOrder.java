@@ -115,6 +115,25 @@ public record AmendOrder(
     return amendments;
   }
 
+  /**
+   * The first place in an order that has held different dishes on different screens, because
+   * concurrent amendments have added them. Null if there is none.
+   *
+   * @param amendments in their {@link #SEQUENCE}
+   */
+  static @Nullable Integer firstAmbiguousLine(int placedLines, List<AmendOrder> amendments) {
+    int place = placedLines;
+    for (int i = 0; i + 1 < amendments.size(); i++) {
+      // Up to the first two equal numbers, each amendment has seen all that are before it.
+      if (amendments.get(i).number == amendments.get(i + 1).number) {
+        long adding = amendments.stream().skip(i).filter(it -> !it.lines.isEmpty()).count();
+        return adding > 1 ? place : null;
+      }
+      place += amendments.get(i).lines.size();
+    }
+    return null;
+  }
+
   /** The value that the last of these amendments to set a field has given it. */
   static <T> Optional<T> last(
       List<AmendOrder> amendments, Function<AmendOrder, @Nullable T> field) {

@@ -55,7 +55,10 @@ public record CorrectionRules(
     OrderAccount account = found.account();
     PreparedCorrection decided =
         new CorrectionRules(found.order(), account.overruledPence(), command, zone)
-            .decide(account.refundable(), account.account().roundingPence());
+            .decide(
+                account.refundable(),
+                account.account().roundingPence(),
+                found.firstAmbiguousLine());
     Operation update = decided.update();
     if (update instanceof CorrectPayments correction) {
       update = account.withPostings(correction);
@@ -68,7 +71,8 @@ public record CorrectionRules(
   /**
    * @param roundingPence as in {@link RefundAllocation#take}
    */
-  private PreparedCorrection decide(Refundable left, long roundingPence) {
+  private PreparedCorrection decide(
+      Refundable left, long roundingPence, @Nullable Integer firstAmbiguousLine) {
     Correction request = command.request();
     Optional<PreparedCorrection> repeated = repeated(request);
     if (repeated.isPresent()) {
@@ -79,6 +83,15 @@ public record CorrectionRules(
           CommandRefusal.of(
               CommandRefusal.Code.ORDER_CHANGED,
               "The order has changed since you saw it, so nothing was done. Check it, and try again."));
+    }
+    if (request instanceof Correction.Refunding refund
+        && refund.lines() != null
+        && refund.lines().stream()
+            .anyMatch(
+                it ->
+                    Shown.mayMeanAnotherDish(
+                        refund.shown(), it.line(), order, firstAmbiguousLine))) {
+      return refused(CommandRefusal.of(CommandRefusal.Code.ORDER_CHANGED, Shown.LINES_MOVED));
     }
     if (order.test() != null && !isOnlineRefund(request)) {
       return refused(

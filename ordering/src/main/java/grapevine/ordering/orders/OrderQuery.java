@@ -329,6 +329,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
    * @param actors the roles in which the viewer may act on the order, sorted; empty for an operator
    *     who may only read it
    * @param handOverTapIds as in {@link OrderAccount#handOverTapIds}; not written if it is empty
+   * @param firstAmbiguousLine as in {@link Shown#mayMeanAnotherDish}
    */
   record FoundOrder(
       Order order,
@@ -336,7 +337,9 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
       String customerId,
       List<ActorRole> actors,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonView(FeatureLevel.Level13.class)
-          List<Long> handOverTapIds)
+          List<Long> handOverTapIds,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Level13.class)
+          Integer firstAmbiguousLine)
       implements Answer {
     public FoundOrder {
       actors = List.copyOf(actors);
@@ -345,11 +348,15 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
 
     public FoundOrder(
         Order order, OrderStatus exactStatus, String customerId, List<ActorRole> actors) {
-      this(order, exactStatus, customerId, actors, List.of());
+      this(order, exactStatus, customerId, actors, List.of(), null);
     }
 
     FoundOrder withHandOverTapIds(List<Long> ids) {
-      return new FoundOrder(order, exactStatus, customerId, actors, ids);
+      return new FoundOrder(order, exactStatus, customerId, actors, ids, firstAmbiguousLine);
+    }
+
+    FoundOrder withFirstAmbiguousLine(Integer line) {
+      return new FoundOrder(order, exactStatus, customerId, actors, handOverTapIds, line);
     }
   }
 

@@ -89,7 +89,8 @@ public record OrderQueryHandler(CommittedState committed, OrderReader orders, Fa
     }
     return rights(found, get.viewer())
         .found(get.viewer(), found.order(), found.exactStatus())
-        .<Answer>map(it -> it.withHandOverTapIds(found.account().handOverTapIds()))
+        .map(it -> it.withHandOverTapIds(found.account().handOverTapIds()))
+        .<Answer>map(it -> it.withFirstAmbiguousLine(found.firstAmbiguousLine()))
         .orElseGet(OrderQueryHandler::unknown);
   }
 

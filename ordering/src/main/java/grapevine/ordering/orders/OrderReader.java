@@ -42,6 +42,14 @@ public record OrderReader(CommittedState committed, Durability safety) {
       return placed().customerId();
     }
 
+    /** As {@link AmendOrder#firstAmbiguousLine}. */
+    Integer firstAmbiguousLine() {
+      return order.amendments().size() < 2
+          ? null
+          : AmendOrder.firstAmbiguousLine(
+              placed().lines().size(), AmendOrder.in(account.operations()));
+    }
+
     /** The operation that placed it. */
     public PlaceOrder placed() {
       return progress.placed().facts();

@@ -19,6 +19,10 @@ public record Shown(
     @Nullable Long toCollectPence,
     @Nullable Long refundablePence,
     @Nullable Integer amendments) {
+  /** Why a request is refused if it {@link #mayMeanAnotherDish}. */
+  public static final String LINES_MOVED =
+      "Dishes were added on two devices at once, so the lines have moved, and nothing was done. Read the order again, and send the number of its amendments in shown.amendments.";
+
   static final Shown UNKNOWN = new Shown(null, null, null, null);
 
   public Shown {
@@ -28,6 +32,18 @@ public record Shown(
     Bounds.number(
         "refundablePence", Objects.requireNonNullElse(refundablePence, 0L), 0, Bounds.SCALED_PENCE);
     Bounds.number("amendments", Objects.requireNonNullElse(amendments, 0), 0, Integer.MAX_VALUE);
+  }
+
+  /**
+   * Whether a line that a request names by its place can be another dish than its author saw there.
+   * It cannot if the author says that they saw all the order's amendments.
+   *
+   * @param firstAmbiguousLine the first place that concurrent amendments have filled; null if none
+   */
+  public static boolean mayMeanAnotherDish(
+      @Nullable Shown shown, int line, Order order, @Nullable Integer firstAmbiguousLine) {
+    boolean sawAll = shown != null && shown.amendments != null && shown.hasAllAmendmentsOf(order);
+    return !sawAll && firstAmbiguousLine != null && line >= firstAmbiguousLine;
   }
 
   boolean matches(Order order) {

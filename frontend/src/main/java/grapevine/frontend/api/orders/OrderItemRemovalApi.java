@@ -1,5 +1,7 @@
 package grapevine.frontend.api.orders;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ApiCallContext.QueryResult;
 import grapevine.frontend.api.ClusterEndpointWrapper;
@@ -20,6 +22,7 @@ import grapevine.ordering.orders.OrderContents;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.RemoveOrderItems;
+import grapevine.ordering.orders.Shown;
 import grapevine.ordering.orders.VoidTap;
 import java.util.EnumSet;
 import java.util.List;
@@ -42,8 +45,13 @@ record OrderItemRemovalApi(ClusterEndpointWrapper calls, PinCheck pins) {
 
   /**
    * @param lines how many are left of each line that becomes shorter
+   * @param shown only its amendments count. It is not written if it is null, because stored request
+   *     hashes depend on that
    */
-  record Body(List<RemoveOrderItems.RemainingQuantity> lines, String reason) {
+  record Body(
+      List<RemoveOrderItems.RemainingQuantity> lines,
+      String reason,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Shown shown) {
     Body {
       if (lines == null || lines.isEmpty()) {
         throw new IllegalArgumentException(
@@ -84,6 +92,7 @@ record OrderItemRemovalApi(ClusterEndpointWrapper calls, PinCheck pins) {
       throw OrderCommandApi.refusal(ProblemCode.NOT_ALLOWED, order);
     }
     requireLines(body, order);
+    requireSameDishes(call, body, found);
     OrderContents after = OrderContents.of(order).withLeft(body.left());
     if (after.lines().equals(order.lines())) {
       return unchanged(seen);
@@ -191,6 +200,22 @@ record OrderItemRemovalApi(ClusterEndpointWrapper calls, PinCheck pins) {
       if (left.line() >= order.lines().size()) {
         throw invalid("The order has no line " + left.line() + ". The first one is line 0.");
       }
+    }
+  }
+
+  private static void requireSameDishes(
+      ApiCallContext call, Body body, OrderQuery.FoundOrder found) {
+    Order order = found.order();
+    // Until the upgrade is finished, the answer does not say which amendments were concurrent.
+    boolean isUnknown =
+        call.level() < FeatureLevel.AMBIGUOUS_LINES
+            && body.shown != null
+            && body.shown.amendments() != null;
+    Integer first =
+        isUnknown ? Integer.valueOf(order.placedLineCount()) : found.firstAmbiguousLine();
+    if (body.lines.stream()
+        .anyMatch(it -> Shown.mayMeanAnotherDish(body.shown, it.line(), order, first))) {
+      throw ProblemCode.ORDER_CHANGED.refused(Shown.LINES_MOVED);
     }
   }
 

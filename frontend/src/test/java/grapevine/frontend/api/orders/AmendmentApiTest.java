@@ -14,6 +14,7 @@ import grapevine.ordering.orders.AmendOrder;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.QuotedLine;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
@@ -160,6 +161,70 @@ class AmendmentApiTest {
     JsonNode lines = dutch.read(id).path("lines");
     assertThat(lines.findValuesAsText("name")).containsExactly("Margherita", "Tiramisu", "Beer");
     assertThat(lines.findValuesAsText("quantity")).containsExactly("1", "1", "0");
+  }
+
+  @Test
+  void a_removal_is_refused_if_its_line_has_moved_since_the_screen_showed_it() {
+    String id = accepted("COLLECTION");
+    done(dutch.addBeer(id));
+    frontEnd.cluster().make(tiramisuFromTheOtherSide(id));
+    String removal = "{'lines':[{'line':%d,'quantity':0}]%s}";
+
+    for (String shown : List.of("", ",'shown':{'amendments':1}")) {
+      assertThat(dutch.send(id, "shorten", removal.formatted(1, shown)).refusal())
+          .isEqualTo("409 ORDER_CHANGED");
+    }
+    done(dutch.send(id, "shorten", removal.formatted(0, "")));
+    JsonNode lines =
+        done(dutch.send(id, "shorten", removal.formatted(2, ",'shown':{'amendments':2}")))
+            .path("lines");
+
+    assertThat(lines.findValuesAsText("name")).containsExactly("Margherita", "Tiramisu", "Beer");
+    assertThat(lines.findValuesAsText("quantity")).containsExactly("0", "1", "0");
+  }
+
+  @Test
+  void on_the_waiting_day_a_removal_from_a_screen_that_lacked_an_amendment_is_refused() {
+    frontEnd.cluster().isOnWaitingDay(Duration.ofHours(5));
+    String id = accepted("COLLECTION");
+    done(dutch.addBeer(id));
+    frontEnd.cluster().make(tiramisuFromTheOtherSide(id));
+
+    assertThat(
+            dutch
+                .send(id, "shorten", "{'lines':[{'line':1,'quantity':0}],'shown':{'amendments':1}}")
+                .refusal())
+        .isEqualTo("409 ORDER_CHANGED");
+  }
+
+  @Test
+  void amendments_that_follow_each_other_move_no_line() {
+    String id = accepted("COLLECTION");
+    done(dutch.addBeer(id));
+    done(dutch.addBeer(id));
+
+    JsonNode order =
+        done(
+            dutch.send(
+                id, "shorten", "{'lines':[{'line':1,'quantity':0}],'shown':{'amendments':1}}"));
+
+    assertThat(order.path("lines").findValuesAsText("quantity")).containsExactly("1", "0", "1");
+  }
+
+  @Test
+  void a_refund_of_a_line_that_has_moved_must_say_what_was_shown() {
+    String id = accepted("COLLECTION");
+    done(dutch.addBeer(id));
+    shop.work(id, "prepare", "ready", "collect");
+    frontEnd.cluster().make(tiramisuFromTheOtherSide(id));
+    String refund = "{'lines':[{'line':%d,'quantity':1}],'reason':'Flat'%s}";
+
+    assertThat(dutch.send(id, "refunds", refund.formatted(1, "")).refusal())
+        .isEqualTo("409 ORDER_CHANGED");
+    done(dutch.send(id, "refunds", refund.formatted(2, ",'shown':{'amendments':2}")));
+
+    assertThat(dutch.read(id + "/credit-notes").at("/items/0/lines/0/name").asText())
+        .isEqualTo("Beer");
   }
 
   @Test

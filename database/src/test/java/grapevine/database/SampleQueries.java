@@ -154,7 +154,7 @@ final class SampleQueries {
               new OrderQuery.GetOrder(order, OPERATOR), "f", request, Universe.NOW));
     }
     all.add(
-        new OrderQuery.PrepareSettlement(
+        new OrderQuery.PreparePaymentSettlement(
             new OrderQuery.GetOrder(order, OPERATOR), "f", null, null, Universe.NOW));
     all.add(new MessageQuery.GetMessage(Universe.messageId(call)));
     all.add(new MessageQuery.GetNotice("n" + Universe.messageId(call).substring(1)));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
+import grapevine.common.JsonSubtypeNames;
 import grapevine.common.region.Region;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.SecretBox;
@@ -200,6 +201,15 @@ class VocabularyJsonTest {
       new QuotedLine("chana", "Chana masala", 2, 850, 1700, List.of("Mild"));
   static final DeliverTo DOOR = new DeliverTo("Ann", "1 Stockton Road", null, "07700 900000");
   static final Postcode POSTCODE = new Postcode("DH1 3LE");
+
+  /** Only JSON between processes would show a clash, by reading one record as the other. */
+  @Test
+  void no_two_queries_or_answers_share_a_name() {
+    assertThat(JsonSubtypeNames.records(Query.class).stream().map(JsonSubtypeNames::of))
+        .doesNotHaveDuplicates();
+    assertThat(JsonSubtypeNames.records(Answer.class).stream().map(JsonSubtypeNames::of))
+        .doesNotHaveDuplicates();
+  }
 
   @Test
   void a_placed_order_is_written_with_its_facts_in_a_fixed_order() {

@@ -270,10 +270,10 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
    * @param soldPence the price that the manager has named; null for the usual choices
    * @param method as in {@link SettlePayment}
    */
-  record PrepareSettlement(
+  record PreparePaymentSettlement(
       GetOrder order, String id, Long soldPence, PaymentMethod method, long atMillis)
-      implements OrderQuery<PreparedSettlement> {
-    public PrepareSettlement {
+      implements OrderQuery<PreparedPaymentSettlement> {
+    public PreparePaymentSettlement {
       Bounds.present("order", order);
       Bounds.required("id", id, Bounds.ID_CHARS);
     }
@@ -283,7 +283,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
    * @param update settles the surprise by the first choice; null if there is none
    * @param isRepeated whether the request has settled a surprise already
    */
-  record PreparedSettlement(SettlementOffer offer, Operation update, boolean isRepeated)
+  record PreparedPaymentSettlement(SettlementOffer offer, Operation update, boolean isRepeated)
       implements Answer {}
 
   /** A quote from the menu as it was at the quote's time. */

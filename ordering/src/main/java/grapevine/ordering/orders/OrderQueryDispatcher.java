@@ -63,7 +63,7 @@ public record OrderQueryDispatcher(
     if (query instanceof OrderQuery.PrepareCorrection prepare) {
       return correction(prepare);
     }
-    if (query instanceof OrderQuery.PrepareSettlement prepare) {
+    if (query instanceof OrderQuery.PreparePaymentSettlement prepare) {
       return settlement(prepare);
     }
     if (query instanceof OrderQuery.GetAdjustment get) {
@@ -110,7 +110,8 @@ public record OrderQueryDispatcher(
   }
 
   /** Staff do not see an order that was never paid in time, but its money can still need them. */
-  private Answer settlement(OrderQuery.PrepareSettlement prepare) throws CommittedState.Outdated {
+  private Answer settlement(OrderQuery.PreparePaymentSettlement prepare)
+      throws CommittedState.Outdated {
     OrderQuery.GetOrder get = prepare.order();
     Optional<OrderReader.Found> found = orders.findAny(get.orderId());
     if (found.isPresent()

@@ -18,10 +18,10 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record SettlementRules(OrderAccount order) {
-  public OrderQuery.PreparedSettlement prepare(OrderQuery.PrepareSettlement request) {
+  public OrderQuery.PreparedPaymentSettlement prepare(OrderQuery.PreparePaymentSettlement request) {
     String refundId = SettlePayment.refundIdOf(request.id());
     if (!order.paying().isUnsettled() || order.transferOf(refundId) != null) {
-      return new OrderQuery.PreparedSettlement(
+      return new OrderQuery.PreparedPaymentSettlement(
           offer(List.of()), null, order.transferOf(refundId) != null);
     }
     List<Settlement> choices =
@@ -40,7 +40,7 @@ public record SettlementRules(OrderAccount order) {
             version,
             order.seen(),
             request.atMillis());
-    return new OrderQuery.PreparedSettlement(offer(choices), update, false);
+    return new OrderQuery.PreparedPaymentSettlement(offer(choices), update, false);
   }
 
   /** Either the price stays, or it changes so that the surprise makes nobody pay anything more. */

@@ -439,12 +439,12 @@ final class CardStory {
     return true;
   }
 
-  private OrderQuery.PreparedSettlement prepareSettlement(
+  private OrderQuery.PreparedPaymentSettlement prepareSettlement(
       @Nullable Long soldPence, @Nullable PaymentMethod method) {
     Payment.Surprises surprises = order.payment().surprises();
     String id = "s" + (surprises == null ? 0 : surprises.settled());
     return new SettlementRules(order.account())
-        .prepare(new OrderQuery.PrepareSettlement(Staff.QUERY, id, soldPence, method, NOW));
+        .prepare(new OrderQuery.PreparePaymentSettlement(Staff.QUERY, id, soldPence, method, NOW));
   }
 
   private boolean upgrade() {

@@ -43,8 +43,8 @@ class OldSurpriseTest {
     assertThat(issues(replica)).containsExactly(PaymentIssue.Kind.SURPRISE);
     assertThat(replica.order().account().account().entries()).isEqualTo(before);
     long pence = Food.of(START).pence() - 100;
-    OrderQuery.PreparedSettlement prepared =
-        replica.ask(new OrderQuery.PrepareSettlement(Staff.QUERY, "s", pence, null, NOW));
+    OrderQuery.PreparedPaymentSettlement prepared =
+        replica.ask(new OrderQuery.PreparePaymentSettlement(Staff.QUERY, "s", pence, null, NOW));
     assertThat(prepared.offer().choices()).containsExactly(new Settlement.Outcome(pence, 100, 0));
     replica.force(prepared.update());
     reconcile(replica);

@@ -42,7 +42,8 @@ class ReopenedOrderTest {
     replica.force(
         replica
             .ask(
-                new OrderQuery.PrepareSettlement(Staff.QUERY, "s", null, PaymentMethod.ONLINE, NOW))
+                new OrderQuery.PreparePaymentSettlement(
+                    Staff.QUERY, "s", null, PaymentMethod.ONLINE, NOW))
             .update());
     replica.runOutbox();
     assertThat(replica.stripePence()).isZero();

@@ -71,7 +71,7 @@ record SurpriseApi(ClusterEndpointWrapper calls) {
   }
 
   private static CompletableFuture<Void> make(
-      ApiCallContext call, Request body, OrderQuery.PreparedSettlement prepared) {
+      ApiCallContext call, Request body, OrderQuery.PreparedPaymentSettlement prepared) {
     if (!(prepared.update() instanceof SettlePayment update)) {
       throw ProblemCode.ORDER_CHANGED.refused(
           "Nothing waits to be settled. Somebody else may have done it.");
@@ -94,11 +94,11 @@ record SurpriseApi(ClusterEndpointWrapper calls) {
             });
   }
 
-  private static CompletableFuture<OrderQuery.PreparedSettlement> prepare(
+  private static CompletableFuture<OrderQuery.PreparedPaymentSettlement> prepare(
       ApiCallContext call, String id, @Nullable Long soldPence, @Nullable PaymentMethod method) {
     CallerPermissions.requireAccount(call);
     var query =
-        new OrderQuery.PrepareSettlement(
+        new OrderQuery.PreparePaymentSettlement(
             OrderApi.query(call), id, soldPence, method, call.nowMillis());
     return call.whenOn(FeatureLevel.SURPRISES)
         .thenCompose(on -> call.ask(query))

@@ -17,6 +17,7 @@ import grapevine.ordering.mail.ConsentQuery;
 import grapevine.ordering.notifications.Notification;
 import grapevine.ordering.notifications.NotificationType;
 import grapevine.ordering.notifications.QueueNotifications;
+import grapevine.ordering.notifications.QueueSurpriseAlert;
 import grapevine.ordering.notifications.SaveSendCursor;
 import grapevine.ordering.office.RecordConsentExport;
 import grapevine.ordering.orders.OrderStatus;
@@ -65,6 +66,11 @@ final class ContactKinds {
         StartNotifications.class,
         (some, call) -> new StartNotifications(some.order(), OrderStatus.PLACED, some.millis()));
     all.put(QueueNotifications.class, (some, call) -> tell(some));
+    all.put(
+        QueueSurpriseAlert.class,
+        (some, call) ->
+            new QueueSurpriseAlert(
+                some.order(), Universe.NOW, tell(some).messages(), some.millis()));
     all.put(SaveSendCursor.class, (some, call) -> save(tell(some)));
   }
 

@@ -14,7 +14,7 @@ import {mailServerForm} from './mail-server.js';
 const KINDS = {
   PLACED: t('Order confirmation'), REJECTED: t('Order declined'), EXPIRED: t('Order expired'), CANCELLED: t('Cancellation'), DELIVERY_FAILED: t('Failed delivery'),
   RESUMED: t('Order reinstated'), DELAYED: t('Delay'), CONFIRM: t('Email confirmation link'), RESET: t('Password reset link'), TEST: t('Test'),
-  ...SECURITY_MAILS,
+  SURPRISE: t('Payment issues'), ...SECURITY_MAILS,
 };
 const STATES = {WANTED: [t('Waiting'), 'warn'], TAKEN: [t('Being sent'), 'warn'], DONE: [t('Sent'), 'good'], GIVEN_UP: [t('Not sent'), 'bad']};
 const LOOK_MILLIS = 1_000;

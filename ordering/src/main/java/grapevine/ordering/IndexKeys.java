@@ -79,6 +79,11 @@ public final class IndexKeys {
     return of("unannounced");
   }
 
+  /** The key of the surprises from Stripe that their restaurants have yet to hear of. */
+  public static long ofSurpriseAlerts() {
+    return of("surprise-alerts");
+  }
+
   /** The key of the orders whose money needs a person. */
   public static long ofMoneyCases() {
     return of("money-cases");

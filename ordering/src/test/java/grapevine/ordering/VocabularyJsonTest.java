@@ -79,6 +79,7 @@ import grapevine.ordering.mail.UnsentReason;
 import grapevine.ordering.notifications.Notification;
 import grapevine.ordering.notifications.NotificationType;
 import grapevine.ordering.notifications.QueueNotifications;
+import grapevine.ordering.notifications.QueueSurpriseAlert;
 import grapevine.ordering.notifications.SaveSendCursor;
 import grapevine.ordering.offers.DishSelection;
 import grapevine.ordering.offers.Offer;
@@ -527,6 +528,13 @@ class VocabularyJsonTest {
         Operation.class,
         """
         {"op":"issue-credit-notes","orderId":"PAID","version":2,"seen":[7]}\
+        """
+            .replace("PAID", PAID));
+    assertReadsBack(
+        new QueueSurpriseAlert(PAID, 4, List.of(), 5),
+        Operation.class,
+        """
+        {"op":"queue-surprise-alert","orderId":"PAID","surprisedAtMillis":4,"messages":[],"atMillis":5}\
         """
             .replace("PAID", PAID));
     assertReadsBack(

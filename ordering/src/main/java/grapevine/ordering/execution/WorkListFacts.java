@@ -6,6 +6,7 @@ import grapevine.ordering.erasure.Erasure;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.payments.OrderPaymentIssues;
 import grapevine.ordering.payments.Reconciliation;
+import grapevine.ordering.payments.SurpriseAlert;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.WorkListEntry;
@@ -26,6 +27,7 @@ public final class WorkListFacts {
           Map.entry("comparison", Reconciliation.class),
           Map.entry("erasure", Erasure.class),
           Map.entry("money-cases", OrderPaymentIssues.class),
+          Map.entry(SurpriseAlert.KIND, SurpriseAlert.class),
           Map.entry("webhook", Webhook.class));
 
   private WorkListFacts() {}

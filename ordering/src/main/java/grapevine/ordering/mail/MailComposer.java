@@ -127,6 +127,28 @@ record MailComposer(
         null);
   }
 
+  /** For the owner of a restaurant whose order has a surprise from Stripe. */
+  Mail ofSurprise(Order order) {
+    String name = TextCleaner.plain(order.restaurantName());
+    Map<String, String> facts = Map.of("number", OrderNumber.of(order.id()), "restaurant", name);
+    String payments =
+        "/kitchen#/payments/" + URLEncoder.encode(order.restaurantId(), StandardCharsets.UTF_8);
+    return stoppable(
+        name,
+        TestOrders.label(
+            order, translator.text("Check the refunds of order {{number}}", facts), translator),
+        List.of(
+            translator.text("Order {{number}} at {{restaurant}}.", facts)
+                + " "
+                + translator.text("Stripe’s refunds for this order differ from yours."),
+            translator.text("Its automatic refunds wait until you or a manager settle this."),
+            translator.text("Settle it here, and see whether other orders are waiting too:")
+                + "\n"
+                + settings.publicUrl()
+                + payments),
+        null);
+  }
+
   /** These have no Reply-To, because an answer would quote their secret links to a restaurant. */
   Mail of(AccountMailKind kind, String site) {
     Map<String, String> at = Map.of("site", site);

@@ -161,15 +161,17 @@ public record MailPerformer(MailSender sender, MailTokensAndHashes keys, boolean
       return stopped(to, nowMillis);
     }
     boolean isConfirmed = recipient.isConfirmed(keys);
-    if (notification.occasion() == NotificationType.UNSEEN) {
-      // The rate limit for unconfirmed addresses needs a majority, and this must go without one.
+    boolean isSurprise = notification.occasion() == NotificationType.SURPRISE;
+    if (isSurprise || notification.occasion() == NotificationType.UNSEEN) {
+      // The rate limit for unconfirmed addresses needs a majority, and the alert about an absent
+      // kitchen must go without one.
       Order order = due.get().order();
       if (!isConfirmed && !reader.isOperators(order.restaurantId())) {
         return Draft.dropped("Not sent: the owner has not confirmed their address.");
       }
       Translator translator = new Translator(facts.region(), Language.of(facts.region()));
       MailComposer writer = new MailComposer(action, facts.settings(), recipient, keys, translator);
-      return new Draft(null, writer.ofUnseen(order), to);
+      return new Draft(null, isSurprise ? writer.ofSurprise(order) : writer.ofUnseen(order), to);
     }
     Optional<AttemptResult> unadmitted =
         isConfirmed

@@ -15,7 +15,7 @@ public record AfterReplicationPerformer(ActionPerformer sender) implements Actio
   private static final long PAUSE_MILLIS = 1_000;
 
   /** After a restore, the rows may never come. */
-  private static final long WAIT_MILLIS_MAX = TimeUnit.MINUTES.toMillis(10);
+  static final long WAIT_MILLIS_MAX = TimeUnit.MINUTES.toMillis(10);
 
   @Override
   public AttemptResult perform(Action action, CommittedStateSource states, long nowMillis) {

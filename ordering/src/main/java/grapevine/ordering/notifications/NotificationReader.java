@@ -16,6 +16,7 @@ import grapevine.ordering.orders.OrderProgress;
 import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.payments.SurpriseAlert;
 import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.state.CommittedState;
 import java.util.List;
@@ -48,8 +49,7 @@ public record NotificationReader(ContactReader contacts) {
         || contacts.facts().account(notification.person()).filter(Account::deleted).isPresent()) {
       return Optional.empty();
     }
-    return order(notification)
-        .filter(found -> isStillTrue(notification, found))
+    return currentOrder(notification)
         .map(found -> new Mail(email.get(), found.order(), found.placed().language()));
   }
 
@@ -59,8 +59,7 @@ public record NotificationReader(ContactReader contacts) {
         contacts.subscriptions(notification.person()).stream()
             .filter(each -> each.id().equals(notification.subscriptionId()))
             .findFirst();
-    Optional<OrderReader.Found> found =
-        order(notification).filter(it -> isStillTrue(notification, it));
+    Optional<OrderReader.Found> found = currentOrder(notification);
     if (to.isEmpty() || found.isEmpty()) {
       return Optional.empty();
     }
@@ -134,11 +133,20 @@ public record NotificationReader(ContactReader contacts) {
       throws CommittedState.Outdated {
     OrderQueryHandler orders = OrderQueryHandler.once(contacts.facts());
     return notification.occasion() == NotificationType.UNPAID
+            || notification.occasion() == NotificationType.SURPRISE
         ? orders.findAny(notification.orderId())
         : orders.find(notification.orderId());
   }
 
-  private static boolean isStillTrue(Notification notification, OrderReader.Found found) {
+  /** Empty if the notification is out of date. */
+  private Optional<OrderReader.Found> currentOrder(Notification notification)
+      throws CommittedState.Outdated {
+    Optional<OrderReader.Found> found = order(notification);
+    return found.isPresent() && isStillTrue(notification, found.get()) ? found : Optional.empty();
+  }
+
+  private boolean isStillTrue(Notification notification, OrderReader.Found found)
+      throws CommittedState.Outdated {
     OrderStatus status = found.exactStatus();
     return switch (notification.occasion()) {
       // The email is also the receipt, so later steps do not outdate it.
@@ -156,6 +164,14 @@ public record NotificationReader(ContactReader contacts) {
           status == OrderStatus.PLACED
               || (status == OrderStatus.ACCEPTED && found.order().wantedAt() != null);
       case UNSEEN -> status == OrderStatus.PLACED;
+      // A later surprise of the order has messages of its own.
+      case SURPRISE ->
+          found.paying().isUnsettled()
+              && contacts
+                  .facts()
+                  .find(SurpriseAlert.key(notification.orderId()), SurpriseAlert.class)
+                  .filter(alert -> alert.atMillis() == notification.atMillis())
+                  .isPresent();
       case OFFER -> OrderProgress.OFFERED.contains(status) && found.order().courier() == null;
     };
   }

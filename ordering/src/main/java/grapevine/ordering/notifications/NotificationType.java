@@ -34,7 +34,9 @@ public enum NotificationType {
   /**
    * For a restaurant: an order waits, and no kitchen is connected. It is sent without the outbox.
    */
-  UNSEEN(true);
+  UNSEEN(true),
+  /** For a restaurant's owner and managers: a surprise from Stripe waits to be settled. */
+  SURPRISE(true);
 
   private final boolean isMailed;
 

@@ -60,7 +60,7 @@ record RecipientFinder(ContactReader contacts, PlaceOrder order) {
     }
     Optional<Long> due = news.forKitchen();
     if (due.isPresent()) {
-      messages.addAll(pushes(kitchen(), NotificationType.NEW_ORDER, due.get()));
+      messages.addAll(pushes(kitchen(Permission.COOK), NotificationType.NEW_ORDER, due.get()));
     }
     Optional<Long> offered = news.forCouriers();
     if (offered.isPresent()) {
@@ -76,14 +76,20 @@ record RecipientFinder(ContactReader contacts, PlaceOrder order) {
   }
 
   List<Notification> ofUnseen(long nowMillis) throws CommittedState.Outdated {
-    List<Notification> messages =
-        new ArrayList<>(pushes(kitchen(), NotificationType.UNSEEN, nowMillis));
+    return alerts(NotificationType.UNSEEN, Permission.COOK, nowMillis);
+  }
+
+  List<Notification> ofSurprise(long atMillis) throws CommittedState.Outdated {
+    return alerts(NotificationType.SURPRISE, Permission.MANAGE, atMillis);
+  }
+
+  /** An email to the owner, and a push to the kitchen's devices of those who have this right. */
+  private List<Notification> alerts(NotificationType type, Permission right, long atMillis)
+      throws CommittedState.Outdated {
+    List<Notification> messages = new ArrayList<>(pushes(kitchen(right), type, atMillis));
     contacts
         .emailToUse(contacts.facts().ownerOf(order.restaurantId()).stream().toList())
-        .map(
-            to ->
-                new Notification(
-                    to.person(), null, order.orderId(), NotificationType.UNSEEN, nowMillis))
+        .map(to -> new Notification(to.person(), null, order.orderId(), type, atMillis))
         .ifPresent(messages::add);
     return messages;
   }
@@ -94,13 +100,11 @@ record RecipientFinder(ContactReader contacts, PlaceOrder order) {
         .join(start == null ? OrderStatus.LOWEST : start.status());
   }
 
-  private List<SetSubscription> kitchen() throws CommittedState.Outdated {
+  private List<SetSubscription> kitchen(Permission right) throws CommittedState.Outdated {
     String at = order.restaurantId();
     String owner = contacts.facts().ownerOf(at).orElse(null);
     return first(
-        KITCHEN_MAX,
-        contacts.ofKitchen(at),
-        viewer -> viewer.mayAsInsider(Permission.COOK, at, owner));
+        KITCHEN_MAX, contacts.ofKitchen(at), viewer -> viewer.mayAsInsider(right, at, owner));
   }
 
   /** A restaurant that prefers its own drivers tells them at once, wherever they are. */

@@ -194,7 +194,9 @@ public record PaymentRules(ForcedState state) {
     List<Item> added =
         payment.surprises() == null ? ReleasedJournal.itemsFor(payment, cause, state) : items;
     MoneyJournal.add(added, payment.orderId(), payment.restaurantId(), state);
-    new PaymentIssueRules(state).follow(find(payment.orderId()), payment, cause.atMillis());
+    Optional<Payment> before = find(payment.orderId());
+    new PaymentIssueRules(state).follow(before, payment, cause.atMillis());
+    SurpriseAlert.follow(before, payment, added, cause.atMillis(), state);
     state.keep(Payment.key(payment.orderId()), payment);
   }
 }

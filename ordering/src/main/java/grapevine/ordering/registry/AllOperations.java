@@ -1,5 +1,6 @@
 package grapevine.ordering.registry;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.OperationTypes;
 import grapevine.ordering.access.GrantAccess;
@@ -25,6 +26,7 @@ import grapevine.ordering.mail.MailOperationTypes;
 import grapevine.ordering.marketplace.SetMarketplaceTerms;
 import grapevine.ordering.messages.MessageOperationTypes;
 import grapevine.ordering.notifications.QueueNotifications;
+import grapevine.ordering.notifications.QueueSurpriseAlert;
 import grapevine.ordering.notifications.SaveSendCursor;
 import grapevine.ordering.offers.SetOffer;
 import grapevine.ordering.office.RecordConsentExport;
@@ -80,6 +82,8 @@ public final class AllOperations implements OperationTypes.Provider {
             List.of(SetUnpaidLimits.TYPE, AddBlock.TYPE, LiftBlock.TYPE),
             List.of(
                 new OperationType("tell", QueueNotifications.class),
+                new OperationType("queue-surprise-alert", QueueSurpriseAlert.class)
+                    .since(FeatureLevel.SURPRISES),
                 new OperationType("save-cursor", SaveSendCursor.class)),
             List.of(
                 new OperationType("recorded", AuditedOperation.class),

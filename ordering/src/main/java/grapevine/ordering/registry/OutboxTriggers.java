@@ -1,6 +1,7 @@
 package grapevine.ordering.registry;
 
 import grapevine.ordering.notifications.OrdersWithUnsentEvents;
+import grapevine.ordering.notifications.UnsentSurpriseAlerts;
 import grapevine.ordering.orders.OrdersNeedingPaymentSync;
 import grapevine.ordering.outbox.OutboxTrigger;
 import java.util.List;
@@ -10,7 +11,8 @@ import java.util.List;
  */
 public final class OutboxTriggers {
   public static final List<OutboxTrigger> ALL =
-      List.of(new OrdersNeedingPaymentSync(), new OrdersWithUnsentEvents());
+      List.of(
+          new OrdersNeedingPaymentSync(), new OrdersWithUnsentEvents(), new UnsentSurpriseAlerts());
 
   private OutboxTriggers() {}
 }

@@ -49,7 +49,7 @@ class PersonalKindsTest {
   private static final String OTHER_OPERATIONS =
       """
       end-session claim-delivery release-delivery adjust-reservation reserve-places pay-at-door
-      start-telling take-action announce stop-mail note-export withdraw-invitation
+      start-telling queue-surprise-alert take-action announce stop-mail note-export withdraw-invitation
       ask-erasure ask-retention advance-erasure erase-rows confirm-erasures
       ask-provider compare-now follow-account follow-order mark-repaid settle-payment record-early-sale note-case note-comparison note-statement
       issue-credit-notes hand-in-cash move-till-cash cash-up-day

@@ -43,18 +43,22 @@ record PushMessage(String title, String body, String path, String tag, String ap
             ? NotificationType.valueOf(order.status())
             : told;
     String app =
-        occasion == NotificationType.NEW_ORDER || occasion == NotificationType.UNSEEN
-            ? "kitchen"
-            : occasion == NotificationType.OFFER ? "courier" : "customer";
+        switch (occasion) {
+          case NEW_ORDER, UNSEEN, SURPRISE -> "kitchen";
+          case OFFER -> "courier";
+          default -> "customer";
+        };
+    String restaurant = URLEncoder.encode(order.restaurantId(), StandardCharsets.UTF_8);
     String path =
         switch (occasion) {
-          case NEW_ORDER, UNSEEN ->
-              "/kitchen#/inbox/" + URLEncoder.encode(order.restaurantId(), StandardCharsets.UTF_8);
+          case NEW_ORDER, UNSEEN -> "/kitchen#/inbox/" + restaurant;
+          case SURPRISE -> "/kitchen#/payments/" + restaurant;
           case OFFER -> "/courier#/";
           default -> "/#/order/" + order.id();
         };
     // The next step must not replace the news that dishes are missing, or that money goes back.
-    String about = (occasion.isAboutMoney() ? occasion : app) + " " + order.id();
+    boolean hasOwnTag = occasion.isAboutMoney() || occasion == NotificationType.SURPRISE;
+    String about = (hasOwnTag ? occasion : app) + " " + order.id();
     String tag = Hash128.ofText("grapevine/push-tag/1", about).hex();
     return new PushMessage(
         TestOrders.label(order, title(occasion, order, translator), translator),
@@ -93,6 +97,7 @@ record PushMessage(String title, String body, String path, String tag, String ap
               : translator.text("Order {{number}} is due", number);
       case OFFER -> translator.text("A delivery is available");
       case UNSEEN -> translator.text("Nobody has seen order {{number}}", number);
+      case SURPRISE -> translator.text("Check the refunds of order {{number}}", number);
     };
   }
 
@@ -130,6 +135,10 @@ record PushMessage(String title, String body, String path, String tag, String ap
                   amount(order.balance().owedPence(), translator)));
       case NEW_ORDER ->
           sentences(forKitchen(order, nowMillis, translator), translator.text("Tap to open it."));
+      case SURPRISE ->
+          sentences(
+              which,
+              translator.text("Its automatic refunds wait until you or a manager settle this."));
       case OFFER -> translator.text("From {{restaurant}}. Tap to see it.", names);
       case UNSEEN ->
           sentences(

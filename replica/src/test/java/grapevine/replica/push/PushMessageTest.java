@@ -133,6 +133,7 @@ class PushMessageTest {
           SHORTENED        | totaal is € 0,00                  | The new total is ¥0.
           REFUNDED         | heb je € 0,00 betaald             | you have paid ¥0.
           REFUND_FAILED    | Je krijgt nog € 0,00              | owes you ¥0.
+                    SURPRISE         | automatische terugbetalingen      | automatic refunds wait
           NEW_ORDER        | Bezorgen vanaf 寿司屋               | Delivery from 寿司屋
           OFFER            | bezorging beschikbaar             | From 寿司屋
           """)

@@ -46,7 +46,13 @@ public final class JsonSubtypeNames extends JacksonAnnotationIntrospector {
     }
     List<NamedType> named = new ArrayList<>();
     for (Class<?> record : records(type)) {
-      named.add(new NamedType(record, of(record)));
+      String name = of(record);
+      // Jackson would silently read one of the two as the other.
+      if (named.stream().anyMatch(it -> it.getName().equals(name) && it.getType() != record)) {
+        throw new IllegalStateException(
+            "two subtypes of " + annotated.getName() + " are named " + name);
+      }
+      named.add(new NamedType(record, name));
     }
     return named;
   }

@@ -232,7 +232,13 @@ public record Payment(
         next);
   }
 
-  /** From now on, nobody repays a single refund. The settlement pays what is owed in all. */
+  /** Staff may have handed the money over just before a surprise came. */
+  boolean mayRepay(Refund refund) {
+    return refund.state() == Refund.State.FAILED
+        || (isUnsettled() && refund.state() == Refund.State.CANCELLED);
+  }
+
+  /** From now on, nobody is asked to repay a single refund. The settlement pays what is owed. */
   public Payment surprised() {
     return with(
         refunds.stream()

@@ -122,7 +122,7 @@ public record PaymentRules(ForcedState state) {
     Optional<Refund> failed =
         payment
             .flatMap(found -> found.refund(mark.refundId()))
-            .filter(refund -> refund.state() == Refund.State.FAILED);
+            .filter(refund -> payment.get().mayRepay(refund));
     if (failed.isEmpty()) {
       return ForcedResult.SUPERSEDED;
     }

@@ -81,9 +81,7 @@ final class PayingCustomer {
         random.chance(workload.mix.plainPayer())
             ? Habit.PAYS
             : random.pick(List.of(Habit.values()));
-    if (workload.hasOldOrders()) {
-      purchase.mayGetReleasedRule();
-    }
+
     this.addsTax = workload.addsTax();
     this.deliveryPence = random.chance(workload.mix.delivery()) ? DELIVERY_PENCE : 0;
   }

@@ -3,6 +3,7 @@ package grapevine.simulator.client;
 import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.DerivedIds;
+import grapevine.ordering.ForcedResult;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.orders.Amendment;
 import grapevine.ordering.orders.HandOverRequest;
@@ -42,6 +43,7 @@ import grapevine.simulator.world.SimulatedPaymentProvider;
 import grapevine.simulator.world.VirtualTimeScheduler;
 import grapevine.simulator.world.WallClock;
 import grapevine.simulator.world.World;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -85,6 +87,7 @@ public final class PaymentWorkload extends Workload {
   private boolean addsTax;
   private int clients;
   private final boolean hasOldOrders;
+  private boolean hasManager;
   private boolean isClosed;
 
   /**
@@ -151,6 +154,8 @@ public final class PaymentWorkload extends Workload {
     provider.serve(world, this::changed, this::reached);
     work();
     new RefundingOwner("owner", this).look();
+    new SettlingManager(this).look();
+    hasManager = true;
     openShop();
   }
 
@@ -188,7 +193,9 @@ public final class PaymentWorkload extends Workload {
     if (!isIdle() || !provider.isIdle()) {
       return Optional.of("calls are under way, or " + openWork());
     }
-    return openWork();
+    return hasManager && !unsettledOrders().isEmpty()
+        ? Optional.of("a surprise is unsettled")
+        : openWork();
   }
 
   /** Everybody goes home, and the outboxes stop. */
@@ -228,23 +235,43 @@ public final class PaymentWorkload extends Workload {
     List<LedgerEntry> entries = bookkeeper.inspect();
     counter.inspect(ledger, entries);
     finished.forEach(
-        (purchase, found) -> {
-          List<PaymentIssue> issues = issuesOf(purchase.orderId());
-          checker(purchase).checkExcessShown(issues);
-          ledger.checkOrder(entries, found.order(), found.exactStatus(), checker(purchase), issues);
-        });
+        (purchase, found) ->
+            ledger.checkOrder(entries, found.order(), found.exactStatus(), checker(purchase)));
   }
 
-  private List<PaymentIssue> issuesOf(String orderId) {
-    return world
-        .replica(world.replicaNames().get(0))
-        .read(
-            state ->
-                state
-                    .fact(OrderPaymentIssues.key(orderId), OrderPaymentIssues.class)
-                    .map(OrderPaymentIssues::open)
-                    .orElse(List.of()))
-        .orElseThrow();
+  /** The orders that any replica manager lists with a surprise. */
+  List<String> unsettledOrders() {
+    return world.replicaNames().stream()
+        .flatMap(name -> world.replica(name).read(PaymentWorkload::unsettledOrders).stream())
+        .flatMap(List::stream)
+        .distinct()
+        .toList();
+  }
+
+  private static List<String> unsettledOrders(CommittedState state) throws CommittedState.Outdated {
+    List<String> orders = new ArrayList<>();
+    for (WorkListEntry listing :
+        state.listed(WorkListRange.all(IndexKeys.ofMoneyCases()), Integer.MAX_VALUE)) {
+      OrderPaymentIssues issues = state.fact(listing, OrderPaymentIssues.class);
+      if (issues.open().stream().anyMatch(it -> it.kind() == PaymentIssue.Kind.SURPRISE)) {
+        orders.add(issues.orderId());
+      }
+    }
+    return orders;
+  }
+
+  /** Repeats the request until its outcome is known. */
+  void forceUntilAnswered(SequentialClient who, Request request, Runnable ifDone) {
+    beside(who)
+        .force(
+            request,
+            result -> {
+              if (result.isEmpty()) {
+                later(5 * WEBHOOK_MICROS, () -> forceUntilAnswered(who, request, ifDone));
+              } else if (result.get() instanceof ForcedResult.Done) {
+                ifDone.run();
+              }
+            });
   }
 
   @Override

@@ -1,6 +1,7 @@
 package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.Role;
@@ -91,24 +92,18 @@ final class RefundingOwner {
     } else if (!found.exactStatus().isLost() && random.chance(0.05)) {
       workload.move(workload.beside(owner), purchase, OrderTransition.OPERATOR_CANCELS, () -> {});
     }
-    if (random.chance(0.05)) {
+    if (random.chance(0.05) && workload.hasLevel(FeatureLevel.SURPRISES)) {
       workload.later(LOOK_MICROS, () -> refundInDashboard(purchase));
     }
   }
 
   private void repay(ObservedPurchase purchase, String refundId, long pence) {
-    purchase.repaid(refundId, pence);
     Hash128 hash = DerivedIds.callId(owner.name, "repay " + purchase.orderId() + refundId);
     PaymentMethod method = random.chance(0.5) ? PaymentMethod.CASH : null;
-    workload
-        .beside(owner)
-        .force(
-            new Request(
-                hash,
-                at ->
-                    new MarkRefundRepaid(
-                        purchase.orderId(), refundId, workload.nowMillis(), method)),
-            result -> {});
+    MarkRefundRepaid mark =
+        new MarkRefundRepaid(purchase.orderId(), refundId, workload.nowMillis(), method);
+    workload.forceUntilAnswered(
+        owner, new Request(hash, at -> mark), () -> purchase.repaid(refundId, pence));
   }
 
   private void correct(ObservedPurchase purchase) {

@@ -20,7 +20,6 @@ import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PaymentPart;
 import grapevine.ordering.orders.PriceBreakdown;
 import grapevine.ordering.orders.RefundOrder;
-import grapevine.ordering.payments.PaymentIssue;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.Refund;
@@ -158,14 +157,9 @@ public final class LedgerChecker {
    * The order is finished, and the cluster has heard all that the provider has to say.
    *
    * @param entries those of all orders
-   * @param issues the order's open payment issues
    */
   public void checkOrder(
-      List<LedgerEntry> entries,
-      Order order,
-      OrderStatus status,
-      MoneyChecker money,
-      List<PaymentIssue> issues) {
+      List<LedgerEntry> entries, Order order, OrderStatus status, MoneyChecker money) {
     Predicate<LedgerEntry> isOwn = entry -> order.id().equals(entry.orderId());
     Map<String, Long> left = post(entries, isOwn);
     Map<String, Long> paid = post(entries, isOwn.and(entry -> entry.kind() == EntryKind.PAYMENT));
@@ -210,7 +204,12 @@ public final class LedgerChecker {
     }
     checkReturnedOnce(order, money.refundsByStaff(), paid, what);
     long keptPence = balance(left, PAID) - order.balance().owedPence();
-    checkKept(keptPence, order.balance().owedPence(), issues, what);
+    // Nothing keeps the provider from refunding what staff have repaid, but a manager must see it.
+    require(
+        keptPence >= 0 || money.purchase().wasSettled(),
+        WRONG_MONEY,
+        what,
+        "has refunded too much");
 
     if (status.isLost()) {
       checkSoldAtMost(0, left, what);
@@ -219,7 +218,10 @@ public final class LedgerChecker {
     checkSale(left, order, money.movedTaxPence(order), what);
     if (keptPence <= 0) {
       long unseenPence =
-          money.missedPence(order) + money.reopenedPence(order) + money.excessPence();
+          money.missedPence(order)
+              + money.reopenedPence(order)
+              + money.excessPence()
+              + money.purchase().leftDuePence();
       checkAllRefunded(left, order.totalPence(), unseenPence, atDoorPence, order.payment(), what);
     }
   }
@@ -394,19 +396,6 @@ public final class LedgerChecker {
   private static boolean isPaidAs(Map<String, Long> accounts, List<PaymentPart> parts) {
     return Stream.of(PaymentMethod.CASH, PaymentMethod.CARD_AT_DOOR)
         .allMatch(method -> balance(accounts, method.name()) == PaymentPart.sum(parts, method));
-  }
-
-  /**
-   * Nothing keeps the provider from refunding what the restaurant has repaid by hand. Only then may
-   * more go back than was paid, and the owner must be told.
-   */
-  static void checkKept(long keptPence, long owedPence, List<PaymentIssue> issues, Object what) {
-    boolean isShown =
-        issues.stream()
-            .anyMatch(
-                it -> it.kind() == PaymentIssue.Kind.OVER_REFUNDED && it.pence() >= -keptPence);
-    require(
-        keptPence >= 0 || (owedPence == 0 && isShown), WRONG_MONEY, what, "has refunded too much");
   }
 
   /**

@@ -4,11 +4,11 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderStatus;
-import grapevine.ordering.payments.PaymentIssue;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.ProviderStatus.Refunded;
 import grapevine.ordering.payments.ProviderStatus.Stage;
 import grapevine.ordering.payments.Refund;
+import grapevine.ordering.payments.SettlePayment;
 import grapevine.simulator.check.InvariantViolated;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +51,9 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
             .toList()) {
       ObservedCorrection asked = purchase.refunds().get(made.id());
       require(
-          asked != null && asked.allowsOnline(made.pence()),
+          asked == null
+              ? purchase.isSettledBy(made.id(), made.pence())
+              : asked.allowsOnline(made.pence()),
           DOUBLED,
           "nobody was granted the refund " + made.id());
     }
@@ -82,30 +84,8 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
   }
 
   /**
-   * At rest: if more has really gone back than the card paid, the owner is told. What the owner has
-   * handed over can be more than the order shows, if the debt fell meanwhile.
-   */
-  public void checkExcessShown(List<PaymentIssue> issues) {
-    long excess = excessPence();
-    long shown =
-        issues.stream()
-            .filter(
-                it ->
-                    it.kind() == PaymentIssue.Kind.OVER_REFUNDED
-                        || it.kind() == PaymentIssue.Kind.REFUND_COVERED)
-            .mapToLong(PaymentIssue::pence)
-            .sum();
-    require(
-        excess <= shown,
-        OVER_REFUND,
-        excess + "p too much went back, and no payment issue says so",
-        issues);
-  }
-
-  /**
-   * The refunds for which staff answer, by id. A refund in the dashboard stops those that wait, and
-   * the provider may still make them after staff have returned the same money in cash. Those count
-   * like the dashboard's own: the owner must be told if too much has gone back.
+   * The refunds for which staff answer, by id. A refund in the dashboard holds back those that
+   * wait, and the provider may still make them. Those are surprises, like the dashboard's own.
    */
   Map<String, ObservedCorrection> refundsByStaff() {
     Map<String, ObservedCorrection> asked = new TreeMap<>(purchase.refunds());
@@ -122,6 +102,11 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
   public void checkAtRest(Order order, OrderStatus status) {
     check();
     checkAsked(order);
+    require(
+        excessPence() == 0 || purchase.wasSettled(),
+        OVER_REFUND,
+        "too much went back, and nobody was asked",
+        order);
     require(
         pages.stream().noneMatch(page -> page.stage() == Stage.HELD),
         WITHOUT_FOOD,
@@ -155,7 +140,7 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
         order);
     require(
         keptPence + handed.collectedPence() - byHandPence(order, false)
-            <= handed.pricePence() + unseenPence(order) + releasedOverpaidPence(order),
+            <= handed.pricePence() + unseenPence(order),
         PAID_TWICE,
         "the customer has paid "
             + keptPence
@@ -167,13 +152,12 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
         List.of(order, handed));
     require(
         wasEverCheaper(order)
-            || takenPence() - automaticPence() + unrestoredPence(order)
-                >= Math.min(takenPence(), pricePence),
+            || takenPence() - automaticPence() >= Math.min(takenPence(), pricePence),
         DOUBLED,
         "the automatic refunds are more than the surplus",
         order);
     require(
-        unpaidPence(order) <= order.unpaidPence() + unrestoredPence(order) + movedTaxPence(order),
+        unpaidPence(order) <= order.unpaidPence() + movedTaxPence(order),
         UNPAID,
         unpaidPence(order) + "p are unpaid, but the order shows " + order.unpaidPence() + "p",
         order);
@@ -184,7 +168,12 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
    * not see an amendment.
    */
   public long unpaidPence(Order order) {
-    long onlinePence = takenPence() - automaticPence() + coveredPence(order);
+    long automaticPence =
+        made()
+            .filter(it -> isAutomatic(it) && shown(it.id(), order) != Refund.State.STOPPED)
+            .mapToLong(Refunded::pence)
+            .sum();
+    long onlinePence = takenPence() - automaticPence + purchase.waivedPence();
     return purchase
         .handedOver()
         .filter(handed -> handed.screen().isPaidOnline() || !order.amendments().isEmpty())
@@ -194,44 +183,11 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
 
   /** The refunds that the cook's screen showed, and that were stopped or cancelled since. */
   public long undonePence(Order order) {
-    return undone(order).mapToLong(OrderPayment.Refunded::pence).sum();
-  }
 
-  private Stream<OrderPayment.Refunded> undone(Order order) {
     return purchase.handedOver().orElseThrow().screen().refunds().stream()
         .filter(seen -> seen.state() != Refund.State.STOPPED)
-        .filter(seen -> shown(seen.id(), order) == Refund.State.STOPPED);
-  }
-
-  /**
-   * The cook asks again for what was refunded of a cancelled order that has reopened. If that
-   * refund is then undone, the customer has paid twice. The released rule leaves that to staff,
-   * unless the refund was automatic. Today's rule refunds it.
-   */
-  private long releasedOverpaidPence(Order order) {
-    if (!purchase.mayHaveReleasedRule()) {
-      return 0;
-    }
-    long undonePence =
-        undone(order)
-            .filter(seen -> !seen.automatic())
-            .mapToLong(OrderPayment.Refunded::pence)
-            .sum();
-    return Math.min(undonePence + displacingPence(order), order.balance().overpaidPence());
-  }
-
-  /**
-   * A stopped refund that is made all the same counts as an unrecorded one, so it takes the place
-   * of that much of an automatic refund. If it is then cancelled, that much is missing once more.
-   */
-  private long displacingPence(Order order) {
-    boolean isAnyReplaced =
-        order.refunds().stream()
-            .anyMatch(it -> it.automatic() && it.state() == Refund.State.STOPPED);
-    return made()
-        .filter(it -> isAnyReplaced && !isAutomatic(it) && !isByDashboard(it))
-        .filter(it -> shown(it.id(), order) == Refund.State.STOPPED)
-        .mapToLong(Refunded::pence)
+        .filter(seen -> shown(seen.id(), order) == Refund.State.STOPPED)
+        .mapToLong(OrderPayment.Refunded::pence)
         .sum();
   }
 
@@ -292,24 +248,6 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
         .sum();
   }
 
-  /**
-   * The part of failed automatic refunds that other refunds have replaced. It is as if those had
-   * come first, and the automatic one had been for the rest. {@link #checkShown} checks the amount.
-   */
-  private long coveredPence(Order order) {
-    return made()
-        .filter(made -> isAutomatic(made) && !made.movesMoney())
-        .mapToLong(
-            made ->
-                made.pence()
-                    - order.payment().refunds().stream()
-                        .filter(
-                            it -> it.id().equals(made.id()) && it.state() != Refund.State.STOPPED)
-                        .mapToLong(OrderPayment.Refunded::pence)
-                        .sum())
-        .sum();
-  }
-
   private void checkGranted(String id, ObservedCorrection asked, Order order) {
     if (!asked.isGranted() || made().anyMatch(made -> made.id().equals(id))) {
       return;
@@ -328,42 +266,19 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
   /** Otherwise somebody refunds it again, or nobody repays it. */
   private void checkShown(Refunded made, Order order) {
     Refund.State shown = shown(made.id(), order);
-    if (!made.movesMoney()) {
-      boolean mayBeVoid = made.state() == Refund.State.CANCELLED && !isAutomatic(made);
-      boolean isOwedInFull =
-          order.payment().refunds().stream()
-              .anyMatch(
-                  it ->
-                      it.id().equals(made.id())
-                          && it.state() == Refund.State.FAILED
-                          && it.pence() == made.pence());
-      // Less may be owed only if the customer gets the whole payment back even so.
-      boolean isCovered =
-          (shown == Refund.State.FAILED || shown == Refund.State.STOPPED)
-              && countedPence(order) >= takenPence();
-      require(
-          isOwedInFull
-              || isCovered
-              || purchase.isRepaid(made.id())
-              || (mayBeVoid && shown == Refund.State.STOPPED),
-          LOST,
-          "the refund "
-              + made.id()
-              + " is "
-              + made.state()
-              + " at the provider, but shown as "
-              + shown);
-    } else {
-      require(
-          shown == made.state() && !purchase.isRepaid(made.id()),
-          DOUBLED,
-          "the refund "
-              + made.id()
-              + " is "
-              + made.state()
-              + " at the provider, but shown as "
-              + shown);
-    }
+    boolean isRight =
+        made.movesMoney()
+            ? shown == made.state() && !purchase.isRepaid(made.id())
+            : shown == Refund.State.FAILED || purchase.isRepaid(made.id()) || purchase.wasSettled();
+    require(
+        isRight,
+        made.movesMoney() ? DOUBLED : LOST,
+        "the refund "
+            + made.id()
+            + " is "
+            + made.state()
+            + " at the provider, but shown as "
+            + shown);
   }
 
   /** What the cook has collected on top of an online payment. */
@@ -410,20 +325,6 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
         || lostAtMillis(order).isPresent();
   }
 
-  /**
-   * A refund that is stopped or cancelled cannot restore its share of a dish that was refunded by
-   * its line meanwhile, so up to this much is a surplus too.
-   */
-  private long unrestoredPence(Order order) {
-    boolean namesLines =
-        purchase.refunds().values().stream()
-            .anyMatch(it -> it.mayCount() && it.request().namesLines());
-    return order.refunds().stream()
-        .filter(it -> namesLines && it.state() == Refund.State.STOPPED && !it.automatic())
-        .mapToLong(OrderPayment.Refunded::pence)
-        .sum();
-  }
-
   private static OptionalLong lostAtMillis(Order order) {
     List<String> lost = List.of("CANCELLED", "REJECTED", "EXPIRED");
     return order.events().stream()
@@ -446,6 +347,7 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
         .filter(
             it ->
                 it.id().startsWith(BY_DASHBOARD)
+                    || it.id().startsWith(SettlePayment.refundIdOf(""))
                     || (it.automatic() && !wasMadeBefore(it.id(), lost.getAsLong()))
                     || purchase.mayFollowEnding(it.id())
                     || Rfc3339.toMillis(it.at()) >= lost.getAsLong())

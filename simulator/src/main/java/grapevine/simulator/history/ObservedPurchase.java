@@ -4,6 +4,9 @@ import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.orders.HandOverRequest;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.RefundOrder;
+import grapevine.ordering.orders.SettlementOffer;
+import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.payments.SettlePayment;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +30,10 @@ public final class ObservedPurchase {
   private final ObservedAmendments amendments = new ObservedAmendments();
   private boolean hasChosenTheDoor;
   private final List<CallId> endings = new ArrayList<>();
-  private boolean mayHaveReleasedRule;
+  private final Map<String, Long> settling = new TreeMap<>();
+  private int settlements;
+  private long waivedPence;
+  private long leftDuePence;
   private HandedOver handedOver;
 
   /**
@@ -75,13 +81,40 @@ public final class ObservedPurchase {
     hasChosenTheDoor = true;
   }
 
-  /** Its payment record can be opened without the account rule. */
-  public void mayGetReleasedRule() {
-    mayHaveReleasedRule = true;
+  /** A manager's request to settle a surprise is under way. */
+  public void askedToSettle(SettlePayment update) {
+    if (update.method() == PaymentMethod.ONLINE) {
+      settling.put(SettlePayment.refundIdOf(update.id()), update.outcome().refundPence());
+    }
   }
 
-  boolean mayHaveReleasedRule() {
-    return mayHaveReleasedRule;
+  public void settled(SettlePayment update, SettlementOffer before) {
+    settlements++;
+    long raisedPence = update.outcome().soldPence() - before.soldPence();
+    long setOffPence = before.owedPence() - update.outcome().refundPence() - raisedPence;
+    waivedPence += Math.max(0, -raisedPence) + Math.max(0, setOffPence);
+    leftDuePence += update.outcome().duePence();
+    if (update.method() != PaymentMethod.ONLINE) {
+      repaid(SettlePayment.refundIdOf(update.id()), update.outcome().refundPence());
+    }
+  }
+
+  boolean isSettledBy(String refundId, long pence) {
+    return settling.getOrDefault(refundId, 0L) == pence;
+  }
+
+  boolean wasSettled() {
+    return settlements > 0;
+  }
+
+  /** What settlements have taken off the price, or have set off against refunds that were owed. */
+  long waivedPence() {
+    return waivedPence;
+  }
+
+  /** What they have chosen to leave due. */
+  long leftDuePence() {
+    return leftDuePence;
   }
 
   /** Somebody has sent a cancellation or a rejection with this call id. */

@@ -1,5 +1,6 @@
 package grapevine.simulator.world;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.payments.InMemoryPaymentProvider;
 import grapevine.ordering.payments.InMemoryPaymentProvider.Fault;
 import grapevine.ordering.payments.PaymentProvider;
@@ -189,8 +190,10 @@ public final class SimulatedPaymentProvider {
 
   private void endLater(ProviderStatus taken, Refund refund) {
     boolean fails = random.chance(pendingRefunds.undone());
+    // The checkers know only today's rule for surprises. CardSearchTest has the older ones.
     Refund.State failure =
         random.fork("cancel " + taken.checkoutId() + refund.id()).chance(pendingRefunds.cancelled())
+                && world.isKnownToAll(FeatureLevel.SURPRISES)
             ? Refund.State.CANCELLED
             : Refund.State.FAILED;
     after(

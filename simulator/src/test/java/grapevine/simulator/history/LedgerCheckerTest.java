@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import grapevine.ordering.books.EntryKind;
 import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.orders.OrderPayment;
-import grapevine.ordering.payments.PaymentIssue;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.takings.CashUp;
@@ -61,20 +60,6 @@ class LedgerCheckerTest {
 
     assertThatThrownBy(() -> checker.checkAtRest(List.of(), List.of()))
         .hasMessageContaining("wrong-money");
-  }
-
-  @Test
-  void more_than_was_paid_may_go_back_only_if_nothing_is_owed_and_the_owner_is_told() {
-    List<PaymentIssue> told =
-        List.of(new PaymentIssue(PaymentIssue.Kind.OVER_REFUNDED, null, 100, null));
-    LedgerChecker.checkKept(-100, 0, told, "order");
-
-    assertThatThrownBy(() -> LedgerChecker.checkKept(-100, 0, List.of(), "order"))
-        .hasMessageContaining("refunded too much");
-    assertThatThrownBy(() -> LedgerChecker.checkKept(-101, 0, told, "order"))
-        .hasMessageContaining("refunded too much");
-    assertThatThrownBy(() -> LedgerChecker.checkKept(-100, 100, told, "order"))
-        .hasMessageContaining("refunded too much");
   }
 
   /**

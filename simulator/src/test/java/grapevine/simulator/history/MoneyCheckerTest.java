@@ -13,7 +13,6 @@ import grapevine.ordering.orders.Correction;
 import grapevine.ordering.orders.HandOverRequest;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderStatus;
-import grapevine.ordering.payments.PaymentIssue;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.ProviderStatus.Refunded;
 import grapevine.ordering.payments.ProviderStatus.Stage;
@@ -95,45 +94,23 @@ class MoneyCheckerTest {
   }
 
   @Test
-  void money_that_went_back_twice_must_be_shown_to_the_owner() {
+  void money_that_went_back_twice_must_have_been_settled_by_a_manager() {
     purchase.repaid("first", 100);
     MoneyChecker checker = checker(taken(800, refund("re_1", 730)));
-    checker.checkExcessShown(
-        List.of(new PaymentIssue(PaymentIssue.Kind.OVER_REFUNDED, null, 30, null)));
 
-    assertThatThrownBy(() -> checker.checkExcessShown(List.of()))
-        .hasMessageContaining("over-refund");
+    assertThatThrownBy(() -> checker.checkAtRest(order("", "", 0, 0, 0), OrderStatus.COMPLETED))
+        .hasMessageContaining("too much went back, and nobody was asked");
   }
 
   @Test
-  void
-      only_the_released_rule_may_show_as_overpaid_what_the_cook_collected_for_a_cancelled_refund() {
+  void what_the_cook_collected_for_a_refund_that_was_then_cancelled_must_go_back() {
     handOver(reopened("WANTED", 100, 0, 0));
-    MoneyChecker checker =
-        checker(taken(800, new Refunded("first", 100, Refund.State.CANCELLED, 1)));
+    MoneyChecker checker = checker(taken(800));
+
     assertThatThrownBy(
             () -> checker.checkAtRest(reopened("STOPPED", 0, 100, 100), OrderStatus.COMPLETED))
         .hasMessageStartingWith(
             "paid-twice: in order order, the customer has paid 800p online and 100p at the door for 800p.\n");
-
-    purchase.mayGetReleasedRule();
-    checker.checkAtRest(reopened("STOPPED", 0, 100, 100), OrderStatus.COMPLETED);
-
-    assertThatThrownBy(
-            () -> checker.checkAtRest(reopened("STOPPED", 0, 100, 99), OrderStatus.COMPLETED))
-        .hasMessageContaining("paid-twice");
-  }
-
-  @Test
-  void a_refund_that_the_screen_showed_as_cancelled_is_no_reason_to_collect() {
-    purchase.mayGetReleasedRule();
-    handOver(reopened("STOPPED", 100, 0, 0));
-    MoneyChecker checker =
-        checker(taken(800, new Refunded("first", 100, Refund.State.CANCELLED, 1)));
-
-    assertThatThrownBy(
-            () -> checker.checkAtRest(reopened("STOPPED", 0, 100, 100), OrderStatus.COMPLETED))
-        .hasMessageContaining("paid-twice");
   }
 
   @Test

@@ -233,7 +233,9 @@ record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
                       it ->
                           it.id().equals(id)
                               && (it.state() == Refund.State.FAILED
-                                  || it.state() == Refund.State.BY_HAND))) {
+                                  || it.state() == Refund.State.BY_HAND
+                                  || (it.state() == Refund.State.STOPPED
+                                      && order.payment().unsettled() != null)))) {
                 throw ProblemCode.REFUND_UNKNOWN.refused();
               }
               if (order.test() != null && body.method() != null) {

@@ -103,6 +103,19 @@ class SurpriseApiTest {
   }
 
   @Test
+  void a_repayment_that_crosses_a_surprise_is_recorded() {
+    charge();
+    String failed = refund("'pence':400");
+    end(failed, Refund.State.FAILED);
+    refundInDashboard(100);
+
+    done(owner().post("/v1/orders/" + id + "/refunds/" + failed + "/repaid", "{'method':'CASH'}"));
+
+    assertThat(offer().path("givenBackPence").asLong()).isEqualTo(500);
+    assertThat(choices()).containsExactly("1535 0 0", "1635 0 100");
+  }
+
+  @Test
   void money_that_went_back_twice_is_a_lower_price_or_is_due() {
     charge();
     refund("'pence':400,'method':'CASH'");

@@ -40,6 +40,7 @@ info:
     | `account` | all accounts |
     | `RESTAURANT`, `COURIER`, `OPERATOR` | all accounts with this role |
     | `approved-courier` | couriers who may claim the deliveries that are offered to all couriers |
+    | `ever-approved-courier` | the same, and couriers whose approval was withdrawn, or who have delivered an order |
     | `its-customer` | the customer who placed the order in the path. If the customer was logged in, the guest id alone is not enough |
     | `its-courier` | the courier assigned to the order. If that is one of the restaurant's own staff, also the owner, managers and cooks |
     | `its-owner` | the owner of the restaurant in the path, or of the order's restaurant |
@@ -898,7 +899,8 @@ paths:
       tags: [office]
       summary: Set a marketplace's default terms from a day on (operators)
       description: >-
-        The first day cannot be in an earlier month, or more than a year after this month's first day. The new terms replace all that begin on that day or later.
+        The first day cannot be in an earlier month, or more than a year after this month's first day. The new terms replace those that begin on the same day.
+        If they change what is owed for orders that are already sold, the answer is 409 with the amounts. Send its `confirmation` to accept them.
         This request needs a majority of the replica managers.
       x-roles: [OPERATOR]
       x-recent-password: true
@@ -909,7 +911,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: {$ref: '#/components/schemas/TermsPeriod'}
+            schema: {$ref: '#/components/schemas/MarketplaceTermsRequest'}
             example: {from: '2027-02-01', terms: {commissionBasisPoints: 1250, perOrderPence: 20, serviceFeeTo: OPERATOR, deliveryTo: COURIER, vouchersPaidBy: OPERATOR}}
       responses:
         '200':
@@ -920,6 +922,7 @@ paths:
         '400': {$ref: '#/components/responses/BadPut'}
         '401': {$ref: '#/components/responses/NoOperator'}
         '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
+        '409': {$ref: '#/components/responses/Repricing'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
         '422': {$ref: '#/components/responses/KeyReused'}
@@ -954,7 +957,8 @@ paths:
       tags: [office]
       summary: Set a restaurant's own terms from a day on (operators)
       description: >-
-        The first day cannot be in an earlier month, or more than a year after this month's first day. The new terms replace all that begin on that day or later.
+        The first day cannot be in an earlier month, or more than a year after this month's first day. The new terms replace those that begin on the same day.
+        If they change what is owed for orders that are already sold, the answer is 409 with the amounts. Send its `confirmation` to accept them.
         Without `terms`, the restaurant has the default terms again. This request needs a majority of the replica managers.
       x-roles: [OPERATOR]
       x-recent-password: true
@@ -965,7 +969,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: {$ref: '#/components/schemas/TermsPeriod'}
+            schema: {$ref: '#/components/schemas/MarketplaceTermsRequest'}
             example: {from: '2027-02-01', terms: {commissionBasisPoints: 1250, perOrderPence: 20, serviceFeeTo: OPERATOR, deliveryTo: COURIER, vouchersPaidBy: OPERATOR}}
       responses:
         '200':
@@ -977,6 +981,7 @@ paths:
         '401': {$ref: '#/components/responses/NoOperator'}
         '403': {$ref: '#/components/responses/NotAllowedOrPassword'}
         '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '409': {$ref: '#/components/responses/Repricing'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
         '422': {$ref: '#/components/responses/KeyReused'}
@@ -991,11 +996,11 @@ paths:
     get:
       operationId: listStatements
       tags: [office]
-      summary: List a month's statements (operators), or a courier's own amounts (approved couriers)
+      summary: List a month's statements (operators), or a courier's own amounts (couriers who are approved, or have been)
       description: >-
         Restaurants without sales or refunds are left out, so a page can be empty although more follow. `couriers` has the sums of this page's restaurants,
         so add them up over all pages. A courier gets no restaurants, and only their own row.
-      x-roles: [approved-courier, OPERATOR]
+      x-roles: [ever-approved-courier, OPERATOR]
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/Cursor'}]
       responses:
@@ -1066,7 +1071,7 @@ paths:
         An order has one item for each day on which it adds something. The oldest day comes first, and the items add up to the statement.
       x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}, {clusterCredential: []}]
-      parameters: [{name: line, in: query, schema: {enum: [COMMISSION, PER_ORDER, SERVICE_FEES, VOUCHERS, DELIVERY_FEES, TIPS, LATE]}, description: 'Only the orders of this line'},
+      parameters: [{name: line, in: query, schema: {enum: [COMMISSION, PER_ORDER, SERVICE_FEES, VOUCHERS, DELIVERY_FEES, TIPS, REFUNDS, LATE]}, description: 'Only the orders of this line'},
         {$ref: '#/components/parameters/Cursor'}]
       responses:
         '200':
@@ -1079,6 +1084,70 @@ paths:
         '403': {$ref: '#/components/responses/NotAllowed'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/statements/{month}/deliveries':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/Month'}, {$ref: '#/components/parameters/CausalToken'},
+      {$ref: '#/components/parameters/Trace'}]
+    get:
+      operationId: listStatementDeliveries
+      tags: [office]
+      summary: List public couriers' deliveries for a restaurant (operators), or one's own (couriers who are approved, or have been)
+      description: >-
+        The oldest day comes first. A courier's row in `listStatements` names the restaurants, and their items add up to it.
+      x-roles: [ever-approved-courier, OPERATOR]
+      security: [{session: []}, {clusterCredential: []}]
+      parameters: [{name: courierId, in: query, schema: {type: string}, description: 'Only this courier''s deliveries'},
+        {$ref: '#/components/parameters/Cursor'}]
+      responses:
+        '200':
+          description: The deliveries of the next days.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/StatementDeliveries'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotApproved'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/orders/{orderId}/courier-deduction':
+    parameters: [{$ref: '#/components/parameters/OrderId'}, {$ref: '#/components/parameters/CausalToken'},
+      {$ref: '#/components/parameters/Trace'}]
+    put:
+      operationId: deductCourierPay
+      tags: [office]
+      summary: Take an amount off what a public courier has earned with an order (operators)
+      description: >-
+        It replaces an earlier deduction, so 0 restores the pay. The restaurant owes that much less. This request needs a majority of the replica managers.
+      x-roles: [OPERATOR]
+      x-recent-password: false
+      x-audit: [COURIER_PAY_DEDUCTED]
+      security: [{session: []}, {clusterCredential: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/DeductionRequest'}
+            example: {courierId: cat, pence: 0, reason: DAMAGED}
+      responses:
+        '200':
+          description: What the courier earns now.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/DeliveryEarning'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchOrder'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
   '/v1/restaurants/{restaurantId}/statements/{month}/export':
     parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/Month'}, {$ref: '#/components/parameters/CausalToken'},
@@ -4219,7 +4288,7 @@ paths:
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
   '/v1/orders/{orderId}/claim': {$ref: '#/components/pathItems/Claim', x-operationId: {post: claimDelivery}}
-  '/v1/orders/{orderId}/release': {$ref: '#/components/pathItems/Claim', x-operationId: {post: releaseDelivery}}
+  '/v1/orders/{orderId}/release': {$ref: '#/components/pathItems/Release', x-operationId: {post: releaseDelivery}}
   '/v1/orders/{orderId}/pick-up': {$ref: '#/components/pathItems/CourierMove', x-operationId: {post: pickUpOrder}}
   '/v1/orders/{orderId}/deliver':
     parameters: [{$ref: '#/components/parameters/OrderId'}, {$ref: '#/components/parameters/CausalToken'},
@@ -8912,11 +8981,17 @@ components:
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [ILLEGAL_MOVE, TOO_LATE_TO_CANCEL]}}}]}}}
     ClaimLost:
-      description: The order's status does not allow this, or another courier has claimed the delivery.
+      description: The order's status does not allow this, another courier has claimed the delivery, or its pay is not what was shown.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
-        {properties: {code: {enum: [ILLEGAL_MOVE, CLAIM_LOST]}}}]}}}
+        {properties: {code: {enum: [ILLEGAL_MOVE, CLAIM_LOST, ORDER_CHANGED]}}}]}}}
+    Repricing:
+      description: The terms change what is owed for orders that are already sold.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [REPRICING_UNCONFIRMED]}}}]}}}
     NotCompleted:
       description: The order is not completed yet.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -9170,7 +9245,7 @@ components:
           '415': {$ref: '#/components/responses/NotJson'}
           '422': {$ref: '#/components/responses/KeyReused'}
           '429': {$ref: '#/components/responses/TooMany'}
-          '503': {$ref: '#/components/responses/Unavailable'}
+          '503': {$ref: '#/components/responses/Undecided'}
           '504': {$ref: '#/components/responses/Unknown'}
           '507': {$ref: '#/components/responses/DiskFull'}
           default: {$ref: '#/components/responses/AnyRequest'}
@@ -9179,7 +9254,41 @@ components:
         {$ref: '#/components/parameters/Trace'}]
       post:
         tags: [scarce]
-        summary: Claim a delivery, or give it back (couriers)
+        summary: Claim a delivery (couriers)
+        x-roles: [approved-courier, its-driver]
+        x-recent-password: false
+        x-audit: false
+        description: A public courier is promised the order's `courierPay`, and earns it with the pick-up. Repeating the command returns 200 and changes nothing.
+          The body is optional.
+        security: [{session: []}]
+        parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+        requestBody:
+          content: {application/json: {schema: {$ref: '#/components/schemas/ClaimRequest'}}}
+        responses:
+          '200':
+            description: The delivery and its courier.
+            headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+              Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+            content: {application/json: {schema: {$ref: '#/components/schemas/Claim'}}}
+          '400': {$ref: '#/components/responses/BadWrite'}
+          '401': {$ref: '#/components/responses/NoAccount'}
+          '403': {$ref: '#/components/responses/NotApproved'}
+          '404': {$ref: '#/components/responses/NoSuchOrder'}
+          '409': {$ref: '#/components/responses/ClaimLost'}
+          '413': {$ref: '#/components/responses/TooLarge'}
+          '415': {$ref: '#/components/responses/NotJson'}
+          '422': {$ref: '#/components/responses/KeyReused'}
+          '429': {$ref: '#/components/responses/TooMany'}
+          '503': {$ref: '#/components/responses/Undecided'}
+          '504': {$ref: '#/components/responses/Unknown'}
+          '507': {$ref: '#/components/responses/DiskFull'}
+          default: {$ref: '#/components/responses/AnyRequest'}
+    Release:
+      parameters: [{$ref: '#/components/parameters/OrderId'}, {$ref: '#/components/parameters/CausalToken'},
+        {$ref: '#/components/parameters/Trace'}]
+      post:
+        tags: [scarce]
+        summary: Give a delivery back (couriers)
         x-roles: [approved-courier, its-driver]
         x-recent-password: false
         x-audit: false
@@ -10801,6 +10910,8 @@ components:
             itself, or if the note may mention an allergy'}
         drivers: {$ref: '#/components/schemas/Drivers',
           description: "The restaurant's choice of who is offered the delivery, at the time of the order. Absent for PUBLIC"}
+        courierPay: {$ref: '#/components/schemas/CourierPay',
+          description: 'On a marketplace, what the public courier who has the delivery gets, or what a claim would promise. Customers do not see it'}
         handedOver: {const: true, description: Present while the delivery is assigned to a driver whom the restaurant chose}
         erased: {const: true,
           description: "Present if the order's personal data is erased. The name, first address line and reasons then read Erased; postcode, phone and
@@ -11430,7 +11541,80 @@ components:
         perOrderPence: {$ref: '#/components/schemas/Pence', description: 'For each order that is not cancelled or refunded in full'}
         serviceFeeTo: {enum: [RESTAURANT, OPERATOR]}
         deliveryTo: {enum: [RESTAURANT, OPERATOR, COURIER], description: 'Who gets the fee and the tip of a public courier''s delivery'}
-        vouchersPaidBy: {enum: [RESTAURANT, OPERATOR]}
+        vouchersPaidBy: {enum: [RESTAURANT, OPERATOR], description: 'Who pays for the operator''s vouchers. A restaurant always pays for its own'}
+        leastFeePence: {anyOf: [{$ref: '#/components/schemas/Pence'}, {type: 'null'}],
+          description: 'The least fee of a public courier, which the restaurant funds. It needs `deliveryTo` to be COURIER'}
+    MarketplaceTermsRequest:
+      type: object
+      additionalProperties: false
+      required: [from]
+      properties:
+        from: {type: string, maxLength: 100, description: 'The first business day, such as 2027-02-01'}
+        terms: {anyOf: [{$ref: '#/components/schemas/MarketplaceTerms'}, {type: 'null'}], description: 'Absent if the restaurant has the default terms from then on'}
+        deleteLater: {type: [boolean, 'null'], description: 'True to delete the terms that begin on later days'}
+        confirmation: {type: [string, 'null'], maxLength: 100, description: 'From the `repricing` of a refusal'}
+    CourierPay:
+      type: object
+      additionalProperties: false
+      description: Both amounts are 0 if the terms give them to the restaurant or the operator.
+      required: [feePence, tipPence]
+      properties:
+        feePence: {type: integer}
+        tipPence: {type: integer, description: 'After the hand-over, it includes a tip at the door'}
+    ClaimRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        courierPay: {anyOf: [{$ref: '#/components/schemas/CourierPay'}, {type: 'null'}], description: 'What the courier was shown. The claim is refused if the pay differs'}
+    DeductionReason: {enum: [NOT_PICKED_UP, NOT_DELIVERED, DAMAGED, WRONG_AMOUNT]}
+    DeductionRequest:
+      type: object
+      additionalProperties: false
+      required: [courierId, pence, reason]
+      properties:
+        courierId: {type: string, maxLength: 100, pattern: '\S'}
+        pence: {type: integer, minimum: 0, maximum: 100000000000, description: 'It lowers the fee first, and then the tip'}
+        reason: {$ref: '#/components/schemas/DeductionReason'}
+    DeliveryEarning:
+      type: object
+      additionalProperties: false
+      required: [courierId, to, feePence, tipPence, promised, latePickUp, deductedPence]
+      properties:
+        courierId: {$ref: '#/components/schemas/Id'}
+        to: {enum: [RESTAURANT, OPERATOR, COURIER], description: 'Who gets the fee and the tip'}
+        feePence: {type: integer, description: 'After the deduction, like the tip'}
+        tipPence: {type: integer}
+        promised: {type: boolean, description: 'False for an order of 0.8.0 or earlier, whose amounts follow its refunds'}
+        latePickUp: {type: boolean, description: 'Whether the pick-up arrived after the courier had lost the delivery'}
+        deductedPence: {type: integer}
+        reason: {$ref: '#/components/schemas/DeductionReason'}
+        currency: {type: string}
+    StatementDelivery:
+      type: object
+      additionalProperties: false
+      required: [orderId, number, day, courierId, to, feePence, tipPence, promised, latePickUp, deductedPence, owedPence]
+      properties:
+        orderId: {$ref: '#/components/schemas/Id'}
+        number: {type: string}
+        day: {type: string}
+        courierId: {$ref: '#/components/schemas/Id'}
+        to: {enum: [RESTAURANT, OPERATOR, COURIER], description: 'Who gets the fee and the tip'}
+        feePence: {type: integer, description: 'After the deduction, like the tip'}
+        tipPence: {type: integer}
+        promised: {type: boolean, description: 'False for an order of 0.8.0 or earlier, whose amounts follow its refunds'}
+        latePickUp: {type: boolean, description: 'Whether the pick-up arrived after the courier had lost the delivery'}
+        deductedPence: {type: integer}
+        reason: {$ref: '#/components/schemas/DeductionReason'}
+        owedPence: {type: integer, description: 'What the operator owes the courier for it'}
+    StatementDeliveries:
+      type: object
+      additionalProperties: false
+      required: [restaurantName, items, nextCursor, currency]
+      properties:
+        restaurantName: {type: string}
+        items: {type: array, items: {$ref: '#/components/schemas/StatementDelivery'}}
+        nextCursor: {$ref: '#/components/schemas/NextCursor'}
+        currency: {type: string}
     TermsPeriod:
       type: object
       additionalProperties: false
@@ -11443,7 +11627,7 @@ components:
       additionalProperties: false
       required: [today, defaults, own, currency]
       properties:
-        today: {$ref: '#/components/schemas/MarketplaceTerms', description: 'Those that apply today. Until an operator sets others, the restaurant keeps everything'}
+        today: {$ref: '#/components/schemas/MarketplaceTerms', description: 'Those that apply today. Until an operator sets others, public couriers get their fees and tips, and the restaurant keeps the rest'}
         defaults: {type: array, items: {$ref: '#/components/schemas/TermsPeriod'}, description: 'The oldest first'}
         own: {type: array, items: {$ref: '#/components/schemas/TermsPeriod'}, description: 'The restaurant''s own, which replace the default terms'}
         currency: {type: string}
@@ -11461,7 +11645,7 @@ components:
       required: [orders, deliveries, paidPence, commission, perOrderPence, serviceFees, vouchers, deliveryFees, tips, balancePence, couriersPence, operatorPence, restaurantPence]
       properties:
         orders: {type: integer, description: 'Those that were sold, less those that were cancelled or refunded in full'}
-        deliveries: {type: integer, description: 'Those of public couriers'}
+        deliveries: {type: integer, description: 'Those that public couriers have picked up'}
         paidPence: {type: integer, description: 'What customers have paid, less what they got back. It is the sum of `restaurantPence`, `couriersPence` and `operatorPence`'}
         commission: {$ref: '#/components/schemas/ShareLine', description: 'On the food'}
         perOrderPence: {type: integer}
@@ -11473,17 +11657,24 @@ components:
         couriersPence: {type: integer, description: 'The part of the balance that the operator owes the couriers'}
         operatorPence: {type: integer}
         restaurantPence: {type: integer}
+        refunds:
+          type: object
+          additionalProperties: false
+          description: What has gone back to customers. The other amounts include it. Absent until an upgrade from 0.8.0 is finished
+          required: [pence, inPersonPence]
+          properties: {pence: {type: integer}, inPersonPence: {type: integer, description: 'The part that has not gone through Stripe'}}
     StatementCourier:
       type: object
       additionalProperties: false
-      required: [id, deliveries, feePence, tipPence, owedPence, cashPence]
+      required: [id, deliveries, feePence, tipPence, owedPence, cashPence, restaurantIds]
       properties:
         id: {$ref: '#/components/schemas/Id'}
         name: {type: string, description: 'Absent if the account is not known'}
         deliveries: {type: integer}
         feePence: {type: integer}
         tipPence: {type: integer}
-        owedPence: {type: integer, description: 'What the operator owes the courier'}
+        owedPence: {type: integer, description: 'What the operator owes the courier: the sum of these fees and tips'}
+        restaurantIds: {type: array, items: {$ref: '#/components/schemas/Id'}, description: 'Those that the courier has delivered for'}
         cashPence: {type: integer, description: 'What the courier has collected for the month''s orders, and not handed in to the restaurants'}
     Statement:
       type: object
@@ -11533,7 +11724,9 @@ components:
         orderId: {$ref: '#/components/schemas/Id'}
         number: {type: string}
         day: {type: string}
-        courierId: {$ref: '#/components/schemas/Id', description: 'Present if a public courier has delivered it'}
+        courierId: {$ref: '#/components/schemas/Id', description: 'Present if a public courier has picked it up'}
+        earnings: {type: array, items: {$ref: '#/components/schemas/DeliveryEarning'}, description: 'Its public couriers. After a late pick-up, there can be two'}
+        soldOn: {type: string, description: 'The day of the sale. Absent if it is `day`'}
         late: {type: boolean, description: 'Whether it has changed the month after that had ended'}
         shares: {$ref: '#/components/schemas/Shares'}
     StatementOrders:
@@ -12234,7 +12427,7 @@ components:
         reward: {$ref: '#/components/schemas/Reward'}
         reason:
           enum: [OTHER_RESTAURANT, ENDED, NOT_STARTED, USED_UP, NOT_FIRST_ORDER, OUTSIDE_HOURS, OTHER_SERVICE, DISH_MISSING, BELOW_MINIMUM,
-            REWARD_DISH_MISSING, ORDERS_MISSING, NOTHING_TO_SAVE, BETTER_OFFER, NO_MAJORITY, NOT_AT_COUNTER]
+            REWARD_DISH_MISSING, ORDERS_MISSING, NOTHING_TO_SAVE, BETTER_OFFER, NO_MAJORITY, NOT_AT_COUNTER, NOT_FOR_STAFF]
           description: >-
             DISH_MISSING: the basket has no dish that the conditions ask for. REWARD_DISH_MISSING: the basket lacks the dishes that the reward is taken
             off. ORDERS_MISSING: this order counts towards an offer for every nth order. NOTHING_TO_SAVE: for example, delivery is free already.
@@ -12575,7 +12768,7 @@ components:
       enum: [COURIER_APPROVED, APPROVAL_WITHDRAWN, REFUND, REFUND_REPAID, PAYMENT_SETTLED, DAY_CASHED_UP, ORDER_CANCELLED, ORDER_SHORTENED, RESET_LINK, INVITATION,
         INVITATION_WITHDRAWN, ACCOUNT_CREATED, ACCOUNT_DELETED, RESTAURANT_GIVEN, OWNER_REMOVED, SETTINGS, EXPORT, ERASURE, RETENTION,
         DATE_CONFIRMED,
-        KIT_DOWNLOADED, KIT_REVOKED, PAYMENTS_CORRECTED, SALE_VOIDED, CUSTOMERS_DOWNLOADED, TABLET_PAIRED, TABLET_REMOVED, TERMS_SET,
+        KIT_DOWNLOADED, KIT_REVOKED, PAYMENTS_CORRECTED, SALE_VOIDED, CUSTOMERS_DOWNLOADED, TABLET_PAIRED, TABLET_REMOVED, TERMS_SET, COURIER_PAY_DEDUCTED,
         CUSTOMER_BLOCKED, BLOCK_LIFTED, SECOND_FACTOR_ENROLLED, SECOND_FACTOR_REPLACED, SECOND_FACTOR_REMOVED, SECOND_FACTOR_RESET,
         RECOVERY_CODES_REPLACED, SECOND_FACTOR_RULE_SET,
         STAFF_JOB_SET, STAFF_REMOVED, PASSWORD_CHANGED, PASSWORD_RESET, LOGGED_OUT_EVERYWHERE, PIN_SET,
@@ -12633,6 +12826,7 @@ components:
             before: {type: array, items: {type: object}, description: The `method` and `pence` of each payment that was corrected or voided}
             tip: {type: object, description: 'A corrected tip, with `beforePence` and `pence`'}
             payments: {$ref: '#/components/schemas/RecordedPayments'}
+            reason: {$ref: '#/components/schemas/DeductionReason'}
             erasureId: {$ref: '#/components/schemas/Id'}
             months: {type: integer, minimum: 1, description: The retention period}
             customers: {type: integer, minimum: 0, description: How many addresses the downloaded mailing list had}
@@ -13997,6 +14191,16 @@ components:
         tabletRemoved: {const: true, description: Present if the session is that of a tablet which a manager has removed}
         kitRevoked: {const: true, description: Present if the session is that of a tablet which was paired before the emergency kit was revoked}
         watch: {type: string, description: The value of the parameter `watch` that was refused}
+        pickUpRecorded: {const: true, description: 'Present if the courier has lost the delivery, but this pick-up has earned its pay'}
+        repricing:
+          type: object
+          additionalProperties: false
+          required: [orders, balancePence, couriersPence, confirmation]
+          properties:
+            orders: {type: integer, description: How many sold orders the terms would change}
+            balancePence: {type: integer, description: What the restaurants would owe the operator more than now}
+            couriersPence: {type: integer, description: 'What the operator would owe couriers more than now, for deliveries without a promised pay'}
+            confirmation: {type: string, description: "Accepts these amounts, and today's further orders"}
         orderStatus: {$ref: '#/components/schemas/Status', description: 'The current status of the order'}
         issues: {type: array, minItems: 1, items: {$ref: '#/components/schemas/QuoteIssue'}}
         quote: {$ref: '#/components/schemas/Quote', description: 'The quote with the new price'}
@@ -14024,7 +14228,7 @@ components:
         IDEMPOTENCY_KEY_INVALID, GUEST_INVALID, TOKEN_INVALID, TOKEN_EXPIRED, TOKEN_DATA_LOST, CREDENTIAL_REQUIRED, SESSION_INVALID, SESSION_EXPIRED,
         LOGIN_REQUIRED, NOT_ALLOWED, NOT_FOUND, RESTAURANT_UNKNOWN, POSTCODE_UNKNOWN, ORDER_UNKNOWN, ITEM_UNKNOWN, DISCREPANCY_UNKNOWN,
         METHOD_NOT_ALLOWED, REQUEST_TIMEOUT, PRICE_CHANGED, TOO_LATE_TO_CANCEL, ILLEGAL_MOVE, NOT_COMPLETED, NAME_TAKEN, CLAIM_LOST,
-        UNPAID_LIMIT, CUSTOMER_BLOCKED, BLOCKS_FULL,
+        UNPAID_LIMIT, CUSTOMER_BLOCKED, BLOCKS_FULL, REPRICING_UNCONFIRMED,
         PAYMENT_METHOD_REFUSED, REFUND_TOO_LARGE, REFUND_CONFLICT, ORDER_CHANGED, ALREADY_CASHED_UP, TILL_CHANGED, DAY_CLOSED, REFUND_UNKNOWN, SIGNATURE_INVALID, PHOTO_REFUSED, TOO_MANY_PHOTOS,
         SOLD_OUT, QUARTER_FULL, VOUCHER_USED_UP, VOUCHER_TAKEN, VOUCHER_UNKNOWN, VOUCHERS_FULL, OFFER_UNKNOWN, OFFERS_FULL, REVIEW_UNKNOWN,
         OPTION_UNKNOWN, MENU_FULL, MENU_FILE_REFUSED, ADDRESSES_FULL, FAVOURITES_FULL, CURSOR_EXPIRED, BODY_TOO_LARGE, URI_TOO_LONG, UNSUPPORTED_MEDIA_TYPE, POSTCODE_INVALID, NAME_INVALID,

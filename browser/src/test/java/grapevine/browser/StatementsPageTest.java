@@ -34,12 +34,14 @@ class StatementsPageTest {
 
     Workers.logIn(browser, home + "/office", "Boss");
     Workers.open(browser, "Money", "Statements");
-    browser.awaitShown("With these terms, the restaurants keep everything.");
+    browser.awaitShown("With these terms, you earn nothing.");
     Workers.open(browser, "Money", "Terms");
     browser.type("#terms-commission", "12,5 %");
     browser.type("#terms-per-order", "0.20");
-    browser.find("#terms-delivery option[value=COURIER]").click();
+    browser.type("#terms-least-fee", "3.00");
     browser.click("#save-marketplace-terms");
+    browser.awaitText("dialog", "Restaurants will owe you £2.70 more.");
+    browser.click("//dialog//button[.='Change them']");
     browser.awaitText("#terms-history", "The commission is 12.5%, and £0.20 for each order.");
     Workers.look(browser, "terms");
     browser.picture("terms");
@@ -53,11 +55,20 @@ class StatementsPageTest {
     Workers.look(browser, "statements");
     browser.picture("statements");
 
+    browser.click("[data-courier]");
+    browser.click("[data-delivery] [data-do=deduct]");
+    browser.type("[id^=deduct-pence]", "0.50");
+    browser.find("[id^=deduct-reason] option[value=DAMAGED]").click();
+    Workers.look(browser, "a deduction");
+    browser.picture("deduction");
+    browser.click("[id^=save-deduct]");
+    browser.awaitText("#operator-income", "After £1.50 for couriers");
+
     browser.clearStorage();
     Workers.logIn(browser, home + "/kitchen", "Olga");
     browser.visit(home + "/kitchen#/money/" + oak.id);
     browser.click("//nav[@id='tabs']/a[.='Statement']");
-    browser.awaitText("#who-owes", "The <b>Oak owes the operator £4.70.");
+    browser.awaitText("#who-owes", "The <b>Oak owes the operator £4.20.");
     browser.click("[data-line=COMMISSION]");
     browser.awaitText("#statement-orders li", "£2.50");
     assertThat(browser.property("#statement-orders li a", "href")).endsWith(order);
@@ -69,11 +80,27 @@ class StatementsPageTest {
     browser.resize(Browser.PHONE);
     Workers.logIn(browser, home + "/courier", "Cat");
     browser.click("a[href='#/finished']");
+    browser.awaitText("[data-finished]", "Fee £1.50");
     browser.click("#to-statement");
-    browser.awaitText("#courier-amounts strong", "£2.00");
+    browser.awaitText("#courier-amounts strong", "£1.50");
+    browser.click("#show-deliveries");
+    browser.awaitText(
+        "[data-delivery]", "The operator has taken off £0.50. The food arrived damaged.");
     Workers.look(browser, "a courier's statement");
     browser.picture("courier-statement");
-    assertThat(browser.complaints()).isEmpty();
+
+    // The least fee is for new orders.
+    readyPie(oak, "Fish pie");
+    browser.click("#views a[href='#/']");
+    browser.awaitText("#free .pay", "You earn £3.00");
+    browser.picture("offer");
+    browser.click("#free [data-do=claim]");
+    browser.awaitText("#mine .pay", "You earn £3.00");
+    // The browser logs the refusal that has asked about the sold order.
+    assertThat(browser.complaints())
+        .singleElement()
+        .asString()
+        .contains("/v1/marketplace-terms", "409");
   }
 
   @Test
@@ -93,7 +120,15 @@ class StatementsPageTest {
 
   /** Returns the id of the order. */
   private static String deliverPie(OpenShop shop, String[] courier) {
-    String pie = shop.addDish("{'category':'Pies','name':'Game pie','pricePence':2000}");
+    String id = readyPie(shop, "Game pie");
+    for (String command : new String[] {"claim", "pick-up", "deliver"}) {
+      Workers.move(shop.home, id, command, courier);
+    }
+    return id;
+  }
+
+  private static String readyPie(OpenShop shop, String name) {
+    String pie = shop.addDish("{'category':'Pies','name':'%s','pricePence':2000}".formatted(name));
     String order =
         """
         {"restaurantId":"%s","service":"DELIVERY","postcode":"DH1 3LE","paymentMethod":"CASH",
@@ -104,9 +139,6 @@ class StatementsPageTest {
     String id = Customer.post(shop.home + "/v1/orders", order).path("id").asText();
     for (String command : new String[] {"accept", "prepare", "ready"}) {
       Workers.move(shop.home, id, command, shop.owner);
-    }
-    for (String command : new String[] {"claim", "pick-up", "deliver"}) {
-      Workers.move(shop.home, id, command, courier);
     }
     return id;
   }

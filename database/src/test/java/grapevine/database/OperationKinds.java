@@ -18,7 +18,12 @@ import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.cluster.RetireProcess;
 import grapevine.ordering.deliveries.ClaimDelivery;
+import grapevine.ordering.deliveries.DeductCourierPay;
+import grapevine.ordering.deliveries.RecordLatePickUp;
 import grapevine.ordering.deliveries.ReleaseDelivery;
+import grapevine.ordering.marketplace.CourierFee;
+import grapevine.ordering.marketplace.MarketplaceTerms;
+import grapevine.ordering.marketplace.PayPromise;
 import grapevine.ordering.messages.MarkRead;
 import grapevine.ordering.messages.PostMessage;
 import grapevine.ordering.messages.PostNotice;
@@ -109,7 +114,25 @@ final class OperationKinds {
             new RecordDataExport(
                 call.toString(), account(some), some.millis(), account(some), null));
     all.put(RegisterName.class, (some, call) -> registerName(some));
-    all.put(ClaimDelivery.class, (some, call) -> new ClaimDelivery(some.order(), account(some)));
+    all.put(
+        ClaimDelivery.class,
+        (some, call) -> {
+          String courier = account(some);
+          PayPromise promise =
+              new PayPromise(courier, new CourierFee(MarketplaceTerms.Party.COURIER, 300), 50);
+          return new ClaimDelivery(some.order(), courier, true, some.chance(0.5) ? promise : null);
+        });
+    all.put(
+        RecordLatePickUp.class,
+        (some, call) -> new RecordLatePickUp(some.order(), account(some), some.millis()));
+    all.put(
+        DeductCourierPay.class,
+        (some, call) ->
+            new DeductCourierPay(
+                some.order(),
+                account(some),
+                new PayPromise.Deduction(
+                    some.below(400), PayPromise.Reason.DAMAGED, some.millis())));
     all.put(
         ReleaseDelivery.class, (some, call) -> new ReleaseDelivery(some.order(), account(some)));
     all.put(SetStock.class, (some, call) -> setStock(some));

@@ -127,7 +127,8 @@ final class TabletKinds {
                 new TermsSchedule.Period(
                     "2020-01-0" + (1 + some.below(3)),
                     new MarketplaceTerms(
-                        some.below(2_000), 20, Party.OPERATOR, Party.COURIER, Party.OPERATOR))));
+                        some.below(2_000), 20, Party.OPERATOR, Party.COURIER, Party.OPERATOR)),
+                some.chance(0.5) ? true : null));
     all.put(
         RecordLateCash.class,
         (some, call) ->

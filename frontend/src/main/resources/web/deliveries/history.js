@@ -9,7 +9,7 @@ import {clock, money, statusText, TIME_ZONE_NAME} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
 import {dayName, today} from '../shared/opening.js';
 import {hasStatements} from '../shared/places.js';
-import {deliversForAll} from '../shared/rights.js';
+import {deliversForAll, drivesFor} from '../shared/rights.js';
 import {address} from '../shared/router.js';
 
 const PAGE = 50;
@@ -20,6 +20,7 @@ export async function historyView({leaving}) {
   const owed = h('div', {id: 'owed', 'aria-live': 'polite'});
   const finished = new Map();
   const asked = new Set();
+  const marketplace = hasStatements();
   /** One restaurant at a time, because each answer reads a month of its books. */
   const loadOwed = async () => {
     for (const {restaurantId, restaurantName, payments} of [...finished.values()]) {
@@ -32,7 +33,8 @@ export async function historyView({leaving}) {
   };
   const load = async cursor => {
     const page = await get(withQuery('/v1/deliveries/history', {limit: PAGE, cursor}), {signal: leaving});
-    page.items.forEach(order => finished.set(order.id, brief(order)));
+    const hasTerms = await marketplace;
+    page.items.forEach(order => finished.set(order.id, brief(order, hasTerms)));
     const all = byDay([...finished.values()]);
     fill(days, all.map(([date, deliveries], index) => day(date, deliveries, Boolean(page.nextCursor) && index === all.length - 1)));
     loadOwed();
@@ -40,9 +42,9 @@ export async function historyView({leaving}) {
       problem => fill(more, complaint(problem), older)), {id: 'older'});
     fill(more, older ?? (finished.size === 0 && h('p', {}, t('You have not completed any deliveries yet.'))));
   };
-  const [isMarketplace] = await Promise.all([hasStatements(), load(null)]);
+  const [isMarketplace] = await Promise.all([marketplace, load(null)]);
   return [h('h1', {}, t('Delivery history')), h('p', {class: 'soft small'}, t('Each trading day ends at 04:00 {{place}} time.', {place: TIME_ZONE_NAME})),
-    isMarketplace && deliversForAll() && h('p', {}, h('a', {href: address('statement'), id: 'to-statement'}, t('Your monthly statement'))), owed, days, more];
+    isMarketplace && (deliversForAll() || drivesFor().length === 0 || [...finished.values()].some(each => each.pay)) && h('p', {}, h('a', {href: address('statement'), id: 'to-statement'}, t('Your monthly statement'))), owed, days, more];
 }
 
 function toHandIn(restaurantName, debts) {
@@ -55,10 +57,20 @@ function toHandIn(restaurantName, debts) {
     : tParts('{{restaurant}}: {{amount}} to hand in from the last 31 days.', values));
 }
 
-/** Only an order that has arrived brings its tip. */
-const brief = order => ({
+/** Null where only the statement knows who has got the tip: on a marketplace, for a public delivery without a promised pay. */
+function tipOf(order, isMarketplace) {
+  if (order.courierPay) {
+    return order.courierPay.tipPence;
+  }
+  if (isMarketplace && !order.handedOver && !drivesFor().includes(order.restaurantId)) {
+    return null;
+  }
+  return order.status === 'COMPLETED' && !order.test ? order.tipPence : 0;
+}
+
+const brief = (order, isMarketplace) => ({
   id: order.id, number: markedNumber(order), test: order.test, restaurantId: order.restaurantId, restaurantName: order.restaurantName, status: order.status,
-  at: Date.parse(lastStep(order)?.at ?? order.placedAt), tipPence: order.status === 'COMPLETED' && !order.test ? order.tipPence : 0,
+  at: Date.parse(lastStep(order)?.at ?? order.placedAt), tipPence: tipOf(order, isMarketplace), pay: order.courierPay,
   payments: order.payment?.door?.recorded ?? [{method: order.payment?.method, pence: order.balance?.collectedPence ?? 0}],
 });
 
@@ -74,7 +86,7 @@ function byDay(deliveries) {
 
 /** @param isCut whether more of this day may be on the next page */
 function day(date, deliveries, isCut) {
-  const tips = deliveries.reduce((sum, each) => sum + each.tipPence, 0);
+  const tips = deliveries.reduce((sum, each) => sum + (each.tipPence ?? 0), 0);
   const arrived = deliveries.filter(each => each.status === 'COMPLETED' && !each.test).length;
   const sums = {count: arrived, tips: money(tips)};
   return h('section', {class: 'panel editor'},
@@ -83,7 +95,12 @@ function day(date, deliveries, isCut) {
     taken(deliveries, isCut),
     h('ul', {class: 'plain'}, deliveries.map(each => h('li', {class: 'line', 'data-finished': each.id},
       h('span', {}, `${clock(each.at)} · ${each.number} · `, h('bdi', {}, each.restaurantName)),
-      h('span', {}, each.status !== 'COMPLETED' ? statusText(each.status) : each.tipPence > 0 ? t('Tip {{amount}}', {amount: money(each.tipPence)}) : t('No tip_history'))))));
+      h('span', {}, outcome(each))))));
+}
+
+function outcome({status, tipPence, pay}) {
+  const tip = tipPence > 0 ? t('Tip {{amount}}', {amount: money(tipPence)}) : tipPence === 0 && status === 'COMPLETED' && t('No tip_history');
+  return [status !== 'COMPLETED' && statusText(status), pay && t('Fee {{amount}}', {amount: money(pay.feePence)}), tip].filter(Boolean).join(' · ');
 }
 
 /** The same sums as the restaurant sees in its takings. */

@@ -20,6 +20,7 @@ import {deliversForAll, drivesFor, recheckRights} from '../shared/rights.js';
 import {address, failure} from '../shared/router.js';
 import {follow} from '../shared/stream-lists.js';
 import {areaChoice, chosenArea, inWords, moreIn, nothingIn, watchOf} from './area.js';
+import {payLine} from './pay.js';
 
 export async function jobsView({leaving, again}) {
   const live = liveLine(leaving, unsentCount(leaving));
@@ -33,6 +34,7 @@ export async function jobsView({leaving, again}) {
     if (answer || problem) {
       // The card is gone if the delivery is over.
       tell(said, answer);
+      problem?.document?.pickUpRecorded && fill(said, notice('warn', h('p', {}, problem.document.detail)));
       card?.answered(problem);
     } else {
       card?.show(card.order());
@@ -163,14 +165,19 @@ const readyAt = order => order.readyAt && ['ACCEPTED', 'PREPARING'].includes(ord
 function offer(order, said) {
   const element = h('li', {class: 'panel ticket', 'data-order': order.id});
   const wrong = h('div');
-  const command = commander(order.id, wrong, () => {
+  const command = commander(order.id, wrong, answer => {
+    if (!answer.courier) {
+      return;
+    }
     fill(said, notice('good', h('p', {}, t('The delivery from {{restaurant}} is yours.', {restaurant: order.restaurantName}))));
     // Further down, the card would only vanish, as if another courier had got it.
     said.scrollIntoView({block: 'nearest'});
   });
   const state = h('p', {class: 'small'});
-  element.append(h('h3', {}, `${markedNumber(order)} · ${typed(order.restaurantName)}`), state, wrong, h('p', {class: 'actions'}, button(t('Claim'), async () => {
-    if (!(await command('claim')) && wrong.textContent) {
+  const pay = h('div');
+  let courierPay;
+  element.append(h('h3', {}, `${markedNumber(order)} · ${typed(order.restaurantName)}`), pay, state, wrong, h('p', {class: 'actions'}, button(t('Claim'), async () => {
+    if (!(await command('claim', {courierPay})) && wrong.textContent) {
       // The card disappears with the offer, so the message moves to the top.
       fill(said, ...wrong.childNodes);
       said.scrollIntoView({block: 'nearest'});
@@ -178,9 +185,14 @@ function offer(order, said) {
   }, {class: 'main', 'data-do': 'claim', 'aria-label': t('Claim the delivery from {{restaurant}}', {restaurant: order.restaurantName})})));
   return {
     element,
-    show: now => fill(state, Number.isFinite(now.distanceMetres) && [h('strong', {class: 'away'}, pickUp(now.distanceMetres)), ' · '],
-      now.postcode && [t('To {{place}}', {place: now.postcode}), ' · '],
-      collectMark(now), now.checkId && [' · ', h('strong', {}, t('Check ID'))], ` · ${dishes(now)}, ${STAGES[now.status] ?? statusText(now.status)}`, readyAt(now)),
+    show(now) {
+      // A restaurant pays its own drivers itself.
+      courierPay = drivesFor().includes(now.restaurantId) ? undefined : now.courierPay;
+      fill(pay, payLine(courierPay));
+      fill(state, Number.isFinite(now.distanceMetres) && [h('strong', {class: 'away'}, pickUp(now.distanceMetres)), ' · '],
+        now.postcode && [t('To {{place}}', {place: now.postcode}), ' · '],
+        collectMark(now), now.checkId && [' · ', h('strong', {}, t('Check ID'))], ` · ${dishes(now)}, ${STAGES[now.status] ?? statusText(now.status)}`, readyAt(now));
+    },
   };
 }
 
@@ -197,7 +209,8 @@ function ownCard(first) {
   const due = h('div');
   const summary = h('summary');
   const lines = h('div');
-  const element = h('li', {class: 'panel ticket job', 'data-order': first.id}, h('h3', {}, first.number, state), open, wrong, from, way, due, actions,
+  const pay = h('div', {class: 'small'});
+  const element = h('li', {class: 'panel ticket job', 'data-order': first.id}, h('h3', {}, first.number, state), open, wrong, from, way, due, actions, pay,
     h('div', {class: 'row'}, h('details', {}, summary, lines),
       h('a', {href: address('order', first.id)}, t('Messages'), h('span', {class: 'unseen'}, ' ', t('about the order {{number}}', {number: first.number})))));
   const doing = (command, body, seen) => press(first, {...tapOf(command, body ?? {}), seen}).catch(problem => fill(wrong, complaint(problem)));
@@ -211,6 +224,7 @@ function ownCard(first) {
     // The kitchen can take dishes off, and a hold can lapse.
     const order = waits.includes(ID_FAILED) ? afterFailedIdCheck(now) : now;
     fill(due, now.amendments && notice('warn', changesOf(now).map(text => h('p', {}, text))), h('p', {}, collectMark(order)), idCheck(order));
+    fill(pay, payLine(now.courierPay));
     fill(summary, dishes(now));
     fill(lines, linesOf(now));
     fill(open, waits.length > 0 && t('{{steps}}: not sent yet. It will be sent as soon as you are back online.', {steps: waits.map(each => WAITING[each]).join(', ')}));

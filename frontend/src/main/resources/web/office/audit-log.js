@@ -7,7 +7,7 @@ import {fullDate, money, word} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
 import {paged} from '../shared/paged.js';
 import {address, go} from '../shared/router.js';
-import {periodText} from '../statements/terms-text.js';
+import {deductionText, periodText} from '../statements/terms-text.js';
 
 const ROLES = {CUSTOMER: t('a customer_role'), COURIER: t('a courier_role'), RESTAURANT: t('an owner_role'), OPERATOR: t('an operator_role')};
 const JOBS = {MANAGER: t('a manager_role'), COOK: t('a cook_role'), DRIVER: t('a driver_role')};
@@ -61,6 +61,8 @@ const KINDS = {
   BLOCK_LIFTED: [t('Blocks lifted'), (who, {order}) => tParts('{{who}} lifted the block on the customer of {{order}}.', {who, order: orderLink(order)})],
   TERMS_SET: [t('Terms_marketplace'), (who, {details, restaurant}) => [restaurant ? tParts('{{who}} set the terms of {{restaurant}}.', {who, restaurant: place(restaurant)})
     : tParts('{{who}} set the default terms.', {who}), ' ', periodText(details)]],
+  COURIER_PAY_DEDUCTED: [t('Couriers’ pay'), (who, {details, account, order}) => [tParts('{{who}} changed the pay of {{person}} for {{order}}.', {who, person: person(account), order: orderLink(order)}),
+    ' ', deductionText(details.pence, details.reason)]],
   DATE_CONFIRMED: [t('Dates confirmed'), (who, {details}) => tParts('{{who}} confirmed that the date was {{date}}.', {who, date: details.day})],
   SECOND_FACTOR_ENROLLED: [t('Second factors set up'), who => tParts('{{who}} set up a second factor.', {who})],
   SECOND_FACTOR_REPLACED: [t('Second factors replaced'), who => tParts('{{who}} replaced their second factor.', {who})],

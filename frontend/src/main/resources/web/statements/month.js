@@ -101,4 +101,5 @@ const plus = (one, other) =>
         tipPence: one.tipPence + other.tipPence,
         owedPence: one.owedPence + other.owedPence,
         cashPence: one.cashPence + other.cashPence,
+        restaurantIds: [...other.restaurantIds, ...one.restaurantIds],
       };

@@ -23,7 +23,7 @@ export function statementsView({query, leaving, again}) {
   const month = monthIn(query);
   const body = h('div');
   readMonth(month, body, leaving).then(
-    read => fill(body, tables(month, read)),
+    read => fill(body, tables(month, read, {leaving, again})),
     problem => fill(body, failure(problem, again)),
   );
   return h(
@@ -37,10 +37,10 @@ export function statementsView({query, leaving, again}) {
 
 /** @param {Api<'MarketplaceTerms'>} terms */
 const takesNothing = ({commissionBasisPoints, perOrderPence, serviceFeeTo, deliveryTo, vouchersPaidBy}) =>
-  commissionBasisPoints + perOrderPence === 0 && [serviceFeeTo, deliveryTo, vouchersPaidBy].every(party => party === 'RESTAURANT');
+  commissionBasisPoints + perOrderPence === 0 && ![serviceFeeTo, deliveryTo, vouchersPaidBy].includes('OPERATOR');
 
-/** @type {(month: string, read: Awaited<ReturnType<typeof readMonth>>) => unknown[]} */
-function tables(month, {restaurants, couriers, isOver}) {
+/** @type {(month: string, read: Awaited<ReturnType<typeof readMonth>>, context: Pick<Context, 'leaving' | 'again'>) => unknown[]} */
+function tables(month, {restaurants, couriers, isOver}, {leaving, again}) {
   if (restaurants.length === 0) {
     return [h('p', {class: 'none'}, t('Nothing was sold in this month.'))];
   }
@@ -50,15 +50,12 @@ function tables(month, {restaurants, couriers, isOver}) {
     download(label, `download-${table.toLowerCase()}`, `/v1/statements/${month}/export`, {table}, `${table.toLowerCase()}-${month}`, said);
   /** @param {(shares: Api<'Shares'>) => number} figure */
   const sum = figure => restaurants.reduce((all, {shares}) => all + figure(shares), 0);
-  const keepsAll = restaurants.every(each => each.terms.every(({terms}) => !terms || takesNothing(terms)));
+  const earnsNothing = restaurants.every(each => each.terms.every(({terms}) => !terms || takesNothing(terms)));
   return [
     openMonthNotice(isOver),
-    keepsAll &&
+    earnsNothing &&
       !isOver &&
-      notice(
-        'info',
-        h('p', {}, t('With these terms, the restaurants keep everything.'), ' ', h('a', {href: address('terms')}, t('Set the terms'))),
-      ),
+      notice('info', h('p', {}, t('With these terms, you earn nothing.'), ' ', h('a', {href: address('terms')}, t('Set the terms')))),
     h(
       'section',
       {class: 'panel'},
@@ -69,7 +66,7 @@ function tables(month, {restaurants, couriers, isOver}) {
         h(
           'table',
           {id: 'restaurant-amounts'},
-          tableHead(t('Restaurant'), t('Orders'), t('Customers paid'), t('Owes the operator'), t('The operator owes')),
+          tableHead(t('Restaurant'), t('Orders'), t('Customers paid'), t('Refunds'), t('Owes the operator'), t('The operator owes')),
           h(
             'tbody',
             {},
@@ -79,6 +76,7 @@ function tables(month, {restaurants, couriers, isOver}) {
               [
                 String(sum(shares => shares.orders)),
                 sum(shares => shares.paidPence),
+                restaurants[0].shares.refunds ? sum(shares => shares.refunds?.pence ?? 0) : '',
                 sum(shares => Math.max(0, shares.balancePence)),
                 sum(shares => Math.max(0, -shares.balancePence)),
               ],
@@ -96,7 +94,8 @@ function tables(month, {restaurants, couriers, isOver}) {
         }),
       ),
     ),
-    couriers.length > 0 && h('section', {class: 'panel'}, h('h2', {}, t('Public couriers')), courierTable(couriers)),
+    couriers.length > 0 &&
+      h('section', {class: 'panel'}, h('h2', {}, t('Public couriers')), courierTable(couriers, month, {leaving, again})),
     readAt(),
     h(
       'p',
@@ -110,14 +109,14 @@ function tables(month, {restaurants, couriers, isOver}) {
 }
 
 /** @type {(month: string, statement: Api<'Statement'>) => HTMLElement} */
-function restaurantRow(month, {restaurantId, name, lateOrders, shares: {orders, paidPence, balancePence}}) {
+function restaurantRow(month, {restaurantId, name, lateOrders, shares: {orders, paidPence, refunds, balancePence}}) {
   const balance = h('strong', {}, amount(Math.abs(balancePence)));
   return tableRow(
     [
       h('a', {href: address('statement', restaurantId, {month})}, h('bdi', {}, name)),
       lateOrders > 0 && [' ', h('span', {class: 'tag warn'}, t('Late orders'))],
     ],
-    [String(orders), paidPence, balancePence >= 0 ? balance : '', balancePence < 0 ? balance : ''],
+    [String(orders), paidPence, refunds?.pence ?? '', balancePence >= 0 ? balance : '', balancePence < 0 ? balance : ''],
     {'data-id': restaurantId},
   );
 }

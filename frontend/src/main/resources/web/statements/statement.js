@@ -14,7 +14,7 @@ import {periodText} from './terms-text.js';
 
 /**
  * @typedef {Api<'Shares'>} Shares
- * @typedef {{id: string, label: string, figures: (shares: Shares) => [number | string, number]}} Line
+ * @typedef {{id: string, label: string, figures: (shares: Shares) => [number | string, number | string]}} Line
  *   its figures are what the orders have, and what the restaurant owes for that
  */
 
@@ -32,6 +32,9 @@ const LINES = [
   {id: 'TIPS', label: t('Public couriers’ tips'), figures: shares => both(shares.tips)},
   {id: 'VOUCHERS', label: t('The operator’s vouchers'), figures: shares => both(shares.vouchers)},
 ];
+
+/** @type {Line} */
+const REFUNDS = {id: 'REFUNDS', label: t('Refunds, included above'), figures: shares => [shares.refunds?.pence ?? 0, '']};
 
 /** @type {Line} */
 const LATE = {id: 'LATE', label: t('Late orders'), figures: shares => [shares.paidPence, shares.balancePence]};
@@ -94,6 +97,7 @@ export async function statementView({argument: id, query, leaving}, more = null)
           'tbody',
           {},
           LINES.map(line => tableRow(opener(line), line.figures(shares), {})),
+          shares.refunds && tableRow(opener(REFUNDS), REFUNDS.figures(shares), {}),
           tableRow(t('Balance'), ['', shares.balancePence], {class: 'total'}),
         ),
       ),
@@ -110,6 +114,14 @@ export async function statementView({argument: id, query, leaving}, more = null)
           },
         ),
       ),
+      Boolean(shares.refunds?.inPersonPence) &&
+        h(
+          'p',
+          {id: 'refunds-in-person'},
+          t('{{amount}} of the refunds were made in person.', {amount: amount(shares.refunds?.inPersonPence ?? 0)}),
+          ' ',
+          t('An online payment returns its commission only if it goes back through Stripe.'),
+        ),
       statement.terms.map(period => h('p', {class: 'hint'}, periodText(period))),
       h(
         'p',

@@ -20,8 +20,18 @@ export const VOUCHERS_PAID_BY = {
   OPERATOR: t('The operator pays for its vouchers.'),
 };
 
+export const REASONS = {
+  NOT_PICKED_UP: t('The order was not picked up.'),
+  NOT_DELIVERED: t('The order was not delivered.'),
+  DAMAGED: t('The food arrived damaged.'),
+  WRONG_AMOUNT: t('The amount was wrong.'),
+};
+
+/** @type {(pence: number, reason: Api<'DeductionReason'>) => string} */
+export const deductionText = (pence, reason) => `${t('The operator has taken off {{amount}}.', {amount: money(pence)})} ${REASONS[reason]}`;
+
 /** @param {Api<'MarketplaceTerms'>} terms */
-export const termsText = ({commissionBasisPoints, perOrderPence, serviceFeeTo, deliveryTo, vouchersPaidBy}) =>
+export const termsText = ({commissionBasisPoints, perOrderPence, serviceFeeTo, deliveryTo, vouchersPaidBy, leastFeePence}) =>
   [
     t('The commission is {{percent}}, and {{amount}} for each order.', {
       percent: percent(commissionBasisPoints / 100),
@@ -29,6 +39,7 @@ export const termsText = ({commissionBasisPoints, perOrderPence, serviceFeeTo, d
     }),
     SERVICE_FEE_TO[serviceFeeTo],
     DELIVERY_TO[deliveryTo],
+    ...(leastFeePence ? [t('The fee is at least {{amount}}.', {amount: money(leastFeePence)})] : []),
     VOUCHERS_PAID_BY[vouchersPaidBy],
   ].join(' ');
 

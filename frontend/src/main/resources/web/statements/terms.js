@@ -4,7 +4,9 @@
 import {refuse, saving} from '../restaurants/kitchen-form.js';
 import {amountInput, penceOf, withSymbol} from '../shared/amounts.js';
 import {get, put} from '../shared/api.js';
-import {checkbox, field, fill, h, select} from '../shared/dom.js';
+import {checkbox, confirmed, field, fill, h, select} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
+import {money} from '../shared/format.js';
 import {locale, t} from '../shared/i18n.js';
 import {today} from '../shared/opening.js';
 import {thisMonth} from './month.js';
@@ -46,20 +48,57 @@ export async function termsView({argument: id, leaving}) {
         {},
         t('These apply to each restaurant that has no terms of its own. To give it some, open its statement, or find it under Search.'),
       ),
-    form(schedules, Boolean(id), async (period, key) => show(await put(path, period, {key}))),
+    form(schedules, Boolean(id), async (period, key) => {
+      const saved = await saveOrAsk(path, period, key);
+      saved && show(saved);
+      return saved ? t('Saved.') : '';
+    }),
     history,
   );
 }
 
-/** @type {(schedules: Api<'TermsSchedules'>, isOwn: boolean, save: (period: object, key: string) => Promise<unknown>) => HTMLElement} */
+/** @type {(path: string, period: object, key: string) => Promise<Api<'TermsSchedules'> | null>} Null if the operator declines. */
+async function saveOrAsk(path, period, key) {
+  try {
+    return await put(path, period, {key});
+  } catch (problem) {
+    /** @type {Api<'Problem'>['repricing']} */
+    const repricing = /** @type {{document?: Api<'Problem'>}} */ (problem).document?.repricing;
+    if (!repricing) {
+      throw problem;
+    }
+    const isConfirmed = await confirmed(t('Change orders that are already sold?'), repricingText(repricing), t('Change them'), t('Back'), {
+      noFirst: true,
+    });
+    return isConfirmed ? saveOrAsk(path, {...period, confirmation: repricing.confirmation}, key) : null;
+  }
+}
+
+/** @param {{orders: number, balancePence: number, couriersPence: number}} repricing */
+const repricingText = ({orders, balancePence, couriersPence}) =>
+  [
+    t('Orders that these terms change: {{number}}.', {number: orders}),
+    balancePence < 0
+      ? t('Restaurants will owe you {{amount}} less.', {amount: money(-balancePence)})
+      : t('Restaurants will owe you {{amount}} more.', {amount: money(balancePence)}),
+    couriersPence < 0 && t('Couriers will get {{amount}} less.', {amount: money(-couriersPence)}),
+    couriersPence > 0 && t('Couriers will get {{amount}} more.', {amount: money(couriersPence)}),
+    t('To leave them as they are, choose a later first day.'),
+  ]
+    .filter(Boolean)
+    .join(' ');
+
+const tomorrow = () => new Date(Date.parse(today()) + 24 * 3_600_000).toISOString().slice(0, 10);
+
+/** @type {(schedules: Api<'TermsSchedules'>, isOwn: boolean, save: (period: object, key: string) => Promise<string>) => HTMLElement} */
 function form({today: terms, defaults, own: ownPeriods}, isOwn, save) {
   const first = `${thisMonth()}-01`;
-  // The first terms are usually meant for the whole month. A change is not meant for days that are over.
-  const proposed = (isOwn ? ownPeriods : defaults).length === 0 ? first : today();
+  // A site's first terms are usually meant for the whole month. A change is not meant for orders that are sold.
+  const proposed = defaults.length + ownPeriods.length === 0 ? first : tomorrow();
   const from = field(
     t('First day'),
     {id: 'terms-from', type: 'date', value: proposed, min: first, required: true},
-    t('Earlier days keep their terms. These terms replace all that begin on this day or later.'),
+    t('Earlier days keep their terms, and so do terms that begin later.'),
   );
   const commission = field(t('Commission on food (%)'), {
     id: 'terms-commission',
@@ -70,6 +109,19 @@ function form({today: terms, defaults, own: ownPeriods}, isOwn, save) {
   const perOrder = field(withSymbol(t('Fixed amount for each order')), {id: 'terms-per-order', ...amountInput(terms.perOrderPence)});
   const serviceFee = select(t('Service fees'), Object.entries(SERVICE_FEE_TO), terms.serviceFeeTo, null, {id: 'terms-service-fee'});
   const delivery = select(t('Public couriers'), Object.entries(DELIVERY_TO), terms.deliveryTo, null, {id: 'terms-delivery'});
+  const leastFee = field(
+    withSymbol(t('Least fee for a public courier')),
+    {id: 'terms-least-fee', ...amountInput(terms.leastFeePence ?? 0)},
+    t('The restaurant pays it, also if its customer pays less. Orders that are already placed keep their courier’s pay.'),
+  );
+  const deleteLater = checkbox(t('Delete the terms that begin later'), {id: 'terms-delete-later'});
+  const hasLeastFee = () => isAvailable('courierPay') && delivery.input.value === 'COURIER';
+  const showChoices = () => {
+    leastFee.hidden = leastFee.input.disabled = !hasLeastFee();
+    deleteLater.hidden = !(isOwn ? ownPeriods : defaults).some(period => period.from > from.input.value);
+  };
+  [delivery, from].forEach(each => each.input.addEventListener('change', showChoices));
+  showChoices();
   const vouchers = select(t('Vouchers'), Object.entries(VOUCHERS_PAID_BY), terms.vouchersPaidBy, null, {id: 'terms-vouchers'});
   const own = h(
     'fieldset',
@@ -78,6 +130,7 @@ function form({today: terms, defaults, own: ownPeriods}, isOwn, save) {
     h('p', {class: 'hint'}, t('Both apply to every order, also at the counter and on the telephone.')),
     serviceFee,
     delivery,
+    leastFee,
     vouchers,
   );
   const useDefault = checkbox(t('Use the default terms from this day on'), {
@@ -86,19 +139,21 @@ function form({today: terms, defaults, own: ownPeriods}, isOwn, save) {
   });
   const read = () => {
     const commissionBasisPoints = basisPointsIn(commission.input.value);
+    const days = {from: from.input.value, ...(!deleteLater.hidden && deleteLater.input.checked && {deleteLater: true})};
     if (useDefault.input.checked) {
-      return {from: from.input.value};
+      return days;
     }
     return commissionBasisPoints === null
       ? refuse(commission, t('Enter a percentage from 0 to 100, with at most two decimals.'))
       : {
-          from: from.input.value,
+          ...days,
           terms: {
             commissionBasisPoints,
             perOrderPence: penceOf(perOrder),
             serviceFeeTo: serviceFee.input.value,
             deliveryTo: delivery.input.value,
             vouchersPaidBy: vouchers.input.value,
+            ...(hasLeastFee() && {leastFeePence: penceOf(leastFee)}),
           },
         };
   };
@@ -108,9 +163,10 @@ function form({today: terms, defaults, own: ownPeriods}, isOwn, save) {
       label: t('Save'),
       fields: () => ({'/from': from}),
       read,
-      save: (/** @type {object} */ period, /** @type {string} */ key) => save(period, key).then(() => t('Saved.')),
+      save,
     },
     from,
+    deleteLater,
     isOwn && useDefault,
     own,
   );

@@ -54,9 +54,16 @@ final class Callers {
     add(account("the restaurant's owner", Role.RESTAURANT, "its-owner"), Scene.OWNER);
     add(account("another restaurant's owner", Role.RESTAURANT), Scene.OTHER_OWNER);
     add(
-        account("the delivery's courier", Role.COURIER, "its-courier", "approved-courier"),
+        account(
+            "the delivery's courier",
+            Role.COURIER,
+            "its-courier",
+            "approved-courier",
+            "ever-approved-courier"),
         Scene.COURIER);
-    add(account("another courier", Role.COURIER, "approved-courier"), Scene.OTHER_COURIER);
+    add(
+        account("another courier", Role.COURIER, "approved-courier", "ever-approved-courier"),
+        Scene.OTHER_COURIER);
     add(account("an operator", Role.OPERATOR), Scene.OPERATOR);
     add(
         new Caller("the cluster's credential", roles(), "clusterCredential", null),
@@ -76,7 +83,9 @@ final class Callers {
     add(account("a driver", Role.COURIER, "its-driver"), Scene.DRIVER);
     add(account("a cook who was removed", Role.CUSTOMER), Scene.REMOVED_COOK);
     add(account("a courier who waits for an approval", Role.COURIER), Scene.WAITING_COURIER);
-    add(account("a courier whose approval was withdrawn", Role.COURIER), Scene.WITHDRAWN_COURIER);
+    add(
+        account("a courier whose approval was withdrawn", Role.COURIER, "ever-approved-courier"),
+        Scene.WITHDRAWN_COURIER);
   }
 
   private void addWrong() {

@@ -28,6 +28,7 @@ import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.takings.RecordDiscrepancy;
 import grapevine.ordering.takings.TillLog;
 import java.io.IOException;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -383,6 +384,10 @@ class EveryOperationTest {
     post(order + "/fail-id-check", "", courier);
     String driver = post(order + "/deliver", "", courier).text("courier");
     post(RESTAURANT + "/hand-ins", "{\"driverId\":\"" + driver + "\",\"pence\":100}", owner);
+    put(
+        order + "/courier-deduction",
+        "{\"courierId\":\"" + driver + "\",\"pence\":1,\"reason\":\"DAMAGED\"}",
+        OPERATOR);
     correctSale(owner);
     String today =
         BusinessDay.at(frontEnd.nowMillis(), Region.byDefault().zone()).date().toString();
@@ -390,7 +395,7 @@ class EveryOperationTest {
     done(frontEnd.get(RESTAURANT + "/ledger", owner));
     done(frontEnd.get(RESTAURANT + "/cash-owed", owner));
     done(frontEnd.get(order + "/credit-notes", owner));
-    settleUp(today);
+    settleUp(LocalDate.parse(today).plusDays(1).toString());
 
     HttpAnswer failed = post("/v1/orders", Basket.order());
     post(failed.header("Location") + "/claim", "", courier);
@@ -591,11 +596,11 @@ class EveryOperationTest {
     done(frontEnd.get("/v1/erasures", OPERATOR));
   }
 
-  private void settleUp(String today) throws IOException {
+  private void settleUp(String tomorrow) throws IOException {
     String terms =
         "{\"from\":\"%s\",\"terms\":{\"commissionBasisPoints\":1000,\"perOrderPence\":0,\"serviceFeeTo\":\"OPERATOR\",\"deliveryTo\":\"COURIER\",\"vouchersPaidBy\":\"OPERATOR\"}}"
-            .formatted(today);
-    String month = "/statements/" + today.substring(0, 7);
+            .formatted(tomorrow);
+    String month = "/statements/" + tomorrow.substring(0, 7);
     for (String path : List.of("/v1", RESTAURANT)) {
       put(path + "/marketplace-terms", terms, OPERATOR);
       done(frontEnd.get(path + "/marketplace-terms", OPERATOR));
@@ -603,6 +608,7 @@ class EveryOperationTest {
       download(path + month + "/export", OPERATOR);
     }
     done(frontEnd.get(RESTAURANT + month + "/orders", OPERATOR));
+    done(frontEnd.get(RESTAURANT + month + "/deliveries", OPERATOR));
   }
 
   private void beSomebody() {

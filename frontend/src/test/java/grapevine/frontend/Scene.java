@@ -29,9 +29,14 @@ import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.contacts.SetConsentBox;
 import grapevine.ordering.contacts.SetEmail;
+import grapevine.ordering.deliveries.ClaimDelivery;
+import grapevine.ordering.deliveries.RecordLatePickUp;
 import grapevine.ordering.erasure.ErasureScope;
 import grapevine.ordering.erasure.RequestErasure;
 import grapevine.ordering.mail.MailTokensAndHashes;
+import grapevine.ordering.marketplace.CourierFee;
+import grapevine.ordering.marketplace.MarketplaceTerms;
+import grapevine.ordering.marketplace.PayPromise;
 import grapevine.ordering.offers.Offer;
 import grapevine.ordering.offers.Reward;
 import grapevine.ordering.offers.SetOffer;
@@ -271,6 +276,14 @@ final class Scene {
       // The other scenes' number must not be blocked.
       orderId = place(Basket.order().replace("07700 900123", "07911 1%05d".formatted(number)));
       names.put("orderId", orderId);
+    }
+    if (!isRefused && path.endsWith("/courier-deduction")) {
+      orderId = place(false);
+      names.put("orderId", orderId);
+      PayPromise promise =
+          new PayPromise(COURIER, new CourierFee(MarketplaceTerms.Party.COURIER, 300), 0);
+      frontEnd.cluster().force(new ClaimDelivery(orderId, COURIER, true, promise));
+      frontEnd.cluster().force(new RecordLatePickUp(orderId, COURIER, frontEnd.nowMillis()));
     }
     if (!isRefused && path.endsWith("/void")) {
       orderId = sellAtCounter();

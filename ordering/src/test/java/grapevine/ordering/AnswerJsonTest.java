@@ -12,6 +12,8 @@ import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.books.Balance;
 import grapevine.ordering.deliveries.DeliveryQuery;
+import grapevine.ordering.marketplace.CourierFee;
+import grapevine.ordering.marketplace.MarketplaceTerms;
 import grapevine.ordering.orders.ActorRole;
 import grapevine.ordering.orders.AdjustReservation;
 import grapevine.ordering.orders.Order;
@@ -161,10 +163,10 @@ class AnswerJsonTest {
                 null),
             new OrderQuery.PreparedOrder(
                 order(), HASH, QUOTE, "R", false, null, null, null, null, null, null, null, null,
-                null, null, null, null, null),
+                null, null, null, null, null, null),
             new OrderQuery.PreparedOrder(
                 null, null, QUOTE, "R", false, null, null, null, null, null, null, null, null, null,
-                null, null, null, null),
+                null, null, null, null, null),
             new OrderQuery.FoundOrder(
                 order(),
                 OrderStatus.PLACED,
@@ -189,7 +191,8 @@ class AnswerJsonTest {
                 null,
                 null,
                 null,
-                null),
+                null,
+                new CourierFee(MarketplaceTerms.Party.COURIER, 300)),
             new AccountQuery.FoundName(NameKind.ACCOUNT, "Ann", null),
             new DeliveryQuery.FoundClaim(
                 "o-1", FulfilmentType.DELIVERY, OrderStatus.READY, "c", null),
@@ -250,6 +253,7 @@ class AnswerJsonTest {
         null,
         List.of(),
         new Balance(2000, 2000, 0, 0, 0, 0, 0, 0, 0, List.of()),
+        null,
         null,
         null,
         null,

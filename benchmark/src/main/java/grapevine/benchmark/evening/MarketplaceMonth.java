@@ -40,7 +40,7 @@ final class MarketplaceMonth {
         new MarketplaceTerms(
             commissionBasisPoints, perOrderPence, Party.OPERATOR, Party.COURIER, Party.OPERATOR);
     return new SetMarketplaceTerms(
-        null, new TermsSchedule.Period(WARM_UP.atDay(1).toString(), terms));
+        null, new TermsSchedule.Period(WARM_UP.atDay(1).toString(), terms), null);
   }
 
   /** When each order is placed, the oldest first. All days are equally busy. */

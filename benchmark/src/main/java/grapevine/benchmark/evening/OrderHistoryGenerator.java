@@ -202,7 +202,8 @@ final class OrderHistoryGenerator {
                 new ClaimDelivery(
                     id,
                     meal.courier().account().id(),
-                    country.sizes.statements() == null ? null : true);
+                    country.sizes.statements() == null ? null : true,
+                    null);
             default ->
                 new OrderCommand(
                     id, null, step.by, OrderCommandKind.valueOf(step.name()), null, atMillis);

@@ -77,7 +77,7 @@ final class DeliveryCommands {
               mine
                   ? "You have no deliveries."
                   : "No deliveries are waiting for a courier" + where + ".";
-          return OrderText.page(screen, answer, ifEmpty);
+          return OrderText.page(screen, answer, ifEmpty, true);
         });
   }
 

@@ -32,6 +32,9 @@ final class OrderActions {
       Function<Request, ApiResponse> send,
       Function<ApiResponse, List<String>> show) {}
 
+  /** The server refuses a claim whose pay is no longer what the board has shown. */
+  private record Claim(Order.CourierPay courierPay) {}
+
   private final Connection api;
   private final OrderBoard board;
   private final Screen screen;
@@ -55,9 +58,10 @@ final class OrderActions {
 
   List<String> claim(String number) {
     String id = id(number);
+    Order.CourierPay shown = board.order(number.strip()).map(Order::courierPay).orElse(null);
     return write(
         new Write(
-            Requests.move(id, "claim", StatusChange.PLAIN),
+            Requests.move(id, "claim", new Claim(shown)),
             request -> claim(id, request),
             this::moved));
   }

@@ -330,6 +330,7 @@ final class OrderBoard {
             Column.left("Number"),
             Column.left("Status"),
             Column.right("Away"),
+            Column.right("You earn"),
             Column.flexible("What"),
             Column.right("Total"),
             Column.left("When").optional());
@@ -340,11 +341,13 @@ final class OrderBoard {
           order.shownNumber(),
           order.status(),
           CourierAreaText.distance(order),
+          isKitchen ? "" : OrderText.courierPay(screen, order),
           OrderText.dishes(screen, order),
           screen.money(order.totalPence()),
           OrderText.when(screen.formats(), order));
     }
     table.omitIfEmpty("Away");
+    table.omitIfEmpty("You earn");
     List<String> rows = table.lines(screen);
     List<String> lines = new ArrayList<>();
     lines.add(rows.get(0));

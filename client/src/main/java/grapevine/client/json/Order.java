@@ -17,6 +17,7 @@ import java.util.Set;
  * @param distanceMetres null unless the order is a delivery offer that was filtered by area
  * @param authors null unless it is a sale at the counter
  * @param test whether staff have placed it in Stripe's test mode
+ * @param courierPay null unless a marketplace promises a public courier a pay
  */
 public record Order(
     String id,
@@ -59,7 +60,8 @@ public record Order(
     boolean paid,
     long unpaidPence,
     Authors authors,
-    boolean test)
+    boolean test,
+    CourierPay courierPay)
     implements Bill {
   private static final Set<String> CALLED_OFF = Set.of("REJECTED", "EXPIRED", "CANCELLED");
   private static final Set<String> COOKED =
@@ -100,6 +102,8 @@ public record Order(
       List<Refund> refunds) {}
 
   public record IdCheck() {}
+
+  public record CourierPay(long feePence, long tipPence) {}
 
   /** Both say that no manager has allowed what staff have taken off a paid sale. */
   public record Authors(boolean saleStands, boolean removedDishesCount) {}

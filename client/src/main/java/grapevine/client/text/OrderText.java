@@ -246,13 +246,25 @@ public final class OrderText {
 
   /** Even an empty page may have a next one, so its cursor is shown. */
   public static List<String> page(Screen screen, ApiResponse answer, String ifEmpty) {
+    return page(screen, answer, ifEmpty, false);
+  }
+
+  /**
+   * @param isForCourier whether to show what each delivery pays
+   */
+  public static List<String> page(
+      Screen screen, ApiResponse answer, String ifEmpty, boolean isForCourier) {
     Page<Order> orders = answer.asPageOf(Order.class);
     return NextPageHint.withCursor(
-        orders.items().isEmpty() ? screen.wrap(ifEmpty) : list(screen, orders),
+        orders.items().isEmpty() ? screen.wrap(ifEmpty) : list(screen, orders, isForCourier),
         orders.nextCursor());
   }
 
   public static List<String> list(Screen screen, Page<Order> orders) {
+    return list(screen, orders, false);
+  }
+
+  private static List<String> list(Screen screen, Page<Order> orders, boolean isForCourier) {
     if (orders.items().isEmpty()) {
       return List.of("No orders.");
     }
@@ -262,6 +274,7 @@ public final class OrderText {
             Column.left("Order"),
             Column.left("Status"),
             Column.right("Away"),
+            Column.right("You earn"),
             Column.flexible("Restaurant").optional(),
             Column.right("Total").optional(),
             Column.left("When").optional());
@@ -271,6 +284,7 @@ public final class OrderText {
           order.id(),
           order.status(),
           CourierAreaText.distance(order),
+          isForCourier ? courierPay(screen, order) : "",
           order.restaurantName(),
           screen.money(order.totalPence()),
           order.isForLater()
@@ -278,7 +292,14 @@ public final class OrderText {
               : minute(screen.formats(), order.placedAt()));
     }
     table.omitIfEmpty("Away");
+    table.omitIfEmpty("You earn");
     return table.lines(screen);
+  }
+
+  /** What a public courier earns with the delivery; empty if the order does not say. */
+  public static String courierPay(Screen screen, Order order) {
+    Order.CourierPay pay = order.courierPay();
+    return pay == null ? "" : screen.money(pay.feePence() + pay.tipPence());
   }
 
   /** An instant as in "25 Dec 12:00": no weekday, to leave room for the ids. */

@@ -97,6 +97,15 @@ public final class FeatureLevel {
    */
   public static final int ORDER_SEARCH_INDEX = 13;
 
+  /** Orders, claims and pick-ups record a public courier's pay, and terms can name a least fee. */
+  public static final int COURIER_PAY = 13;
+
+  /** New terms of a marketplace keep later ones, and say which delivered orders they reprice. */
+  public static final int CONFIRMED_TERMS = 13;
+
+  /** The staff of a marketplace's restaurants cannot redeem the operator's vouchers. */
+  public static final int OPERATOR_VOUCHERS = 13;
+
   /** A report can take several queries, each of which goes on where the last one stopped. */
   public static final int REPORT_STEPS = 13;
 

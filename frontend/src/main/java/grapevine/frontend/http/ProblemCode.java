@@ -157,6 +157,10 @@ public enum ProblemCode {
       "This day is cashed up",
       "Nothing was changed, because this day is cashed up. An order can still be refunded."),
   NAME_TAKEN(409, "This name is taken", "Choose another name."),
+  REPRICING_UNCONFIRMED(
+      409,
+      "These terms change what is owed for orders that are already sold",
+      "Nothing was changed. Choose a later first day, or confirm the amounts."),
   CLAIM_LOST(
       409,
       "Another courier has claimed this delivery",

@@ -114,6 +114,7 @@ class ContractTest {
             "its-driver",
             "its-tablet",
             "approved-courier",
+            "ever-approved-courier",
             "stripe"));
     for (Operation operation : Contract.shipped().operations()) {
       assertThat(operation.part().has("x-roles")).as(operation + " has x-roles").isTrue();

@@ -23,6 +23,7 @@ import grapevine.ordering.connections.SetMailServer;
 import grapevine.ordering.connections.SetSafeguards;
 import grapevine.ordering.connections.SetStripeConnection;
 import grapevine.ordering.connections.StripeConnection;
+import grapevine.ordering.deliveries.DeductCourierPay;
 import grapevine.ordering.erasure.Erasure;
 import grapevine.ordering.erasure.RequestErasure;
 import grapevine.ordering.limits.AddBlock;
@@ -77,6 +78,7 @@ public final class AuditedActions {
           SetRestaurantOwner.class,
           ChangeSettings.class,
           SetMarketplaceTerms.class,
+          DeductCourierPay.class,
           SetAddressAllowlist.class,
           SetMailServer.class,
           SetStripeConnection.class,
@@ -130,6 +132,12 @@ public final class AuditedActions {
           AuditedAction.of(Kind.TERMS_SET, null, set.restaurantId(), null)
               .with("from", set.period().from())
               .with("terms", set.period().terms()));
+    }
+    if (operation instanceof DeductCourierPay deduct) {
+      return Optional.of(
+          AuditedAction.of(Kind.COURIER_PAY_DEDUCTED, deduct.courier(), null, deduct.orderId())
+              .with("pence", deduct.deduction().pence())
+              .with("reason", deduct.deduction().reason()));
     }
     if (operation instanceof SetAddressAllowlist set) {
       List<String> old = new WebhookStorageSchema<RuntimeException>(before::find).exceptions();

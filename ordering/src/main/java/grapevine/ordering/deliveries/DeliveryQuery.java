@@ -7,7 +7,10 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.AccountPermissions;
+import grapevine.ordering.accounts.CourierApproval;
 import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.marketplace.DeliveryEarning;
+import grapevine.ordering.marketplace.PayPromise;
 import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
@@ -20,6 +23,35 @@ public sealed interface DeliveryQuery<A extends Answer> extends Query<A> {
    * Which courier has claimed the delivery of an order. This works for the order of any customer.
    */
   record GetClaim(String orderId) implements DeliveryQuery<FoundClaim> {}
+
+  /** What the operator has decided about a courier. */
+  record GetCourierApproval(String courier) implements DeliveryQuery<FoundCourierApproval> {
+    public GetCourierApproval {
+      Bounds.required("courier", courier, Bounds.ID_CHARS);
+    }
+  }
+
+  /**
+   * @param approval null if there is no such account
+   */
+  record FoundCourierApproval(CourierApproval approval) implements Answer {}
+
+  /** What an order offers to one public courier, and what that courier has earned with it. */
+  record GetCourierPay(String orderId, String courier) implements DeliveryQuery<FoundCourierPay> {
+    public GetCourierPay {
+      Bounds.required("orderId", orderId, Bounds.ID_CHARS);
+      Bounds.required("courier", courier, Bounds.ID_CHARS);
+    }
+  }
+
+  /**
+   * @param offer what a claim would promise now; null if nothing
+   * @param earned null unless the courier has picked the order up
+   * @param acceptsLatePickUp as in {@link CourierEarnings}
+   */
+  record FoundCourierPay(
+      OrderStatus status, PayPromise offer, DeliveryEarning earned, boolean acceptsLatePickUp)
+      implements Answer {}
 
   /**
    * @param courier null while nobody has the delivery

@@ -4,6 +4,7 @@ import grapevine.ordering.Answer;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.OperationKind;
 import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.orders.CourierEarnings;
 import grapevine.ordering.orders.OpenOrderLists;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
@@ -34,6 +35,13 @@ public record DeliveryQueryHandler(
     if (query instanceof DeliveryQuery.GetClaim get) {
       return claim(get);
     }
+    if (query instanceof DeliveryQuery.GetCourierApproval get) {
+      return new DeliveryQuery.FoundCourierApproval(
+          facts.account(get.courier()).map(it -> it.standingOrFirst().approval()).orElse(null));
+    }
+    if (query instanceof DeliveryQuery.GetCourierPay get) {
+      return pay(get);
+    }
     if (query instanceof DeliveryQuery.ListOffers list) {
       return offers(list);
     }
@@ -61,6 +69,22 @@ public record DeliveryQueryHandler(
         order.handedOver() == null ? claimant : order.courier(),
         new DeliveryClaimEligibility(
             order.restaurantId(), order.publicAtMillis(), order.handedOver() != null, claimant));
+  }
+
+  private Answer pay(DeliveryQuery.GetCourierPay get) throws CommittedState.Outdated {
+    Optional<Found> found = orders.find(get.orderId());
+    if (found.isEmpty()) {
+      return OrderQueryHandler.unknown();
+    }
+    CourierEarnings earnings = new CourierEarnings(found.get().account());
+    return new DeliveryQuery.FoundCourierPay(
+        found.get().exactStatus(),
+        earnings.offerTo(get.courier()).orElse(null),
+        earnings.earned().stream()
+            .filter(it -> it.courierId().equals(get.courier()))
+            .findFirst()
+            .orElse(null),
+        earnings.acceptsLatePickUp(get.courier()));
   }
 
   private Answer offers(DeliveryQuery.ListOffers list) throws CommittedState.Outdated {

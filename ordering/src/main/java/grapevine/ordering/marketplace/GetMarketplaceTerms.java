@@ -23,17 +23,29 @@ public record GetMarketplaceTerms(@Nullable String restaurantId)
   }
 
   public record FoundMarketplaceTerms(TermsSchedule defaults, TermsSchedule own) implements Answer {
-    /** The terms of an order that was sold on this day. They also apply to its later refunds. */
-    public MarketplaceTerms on(LocalDate day) {
-      return own.on(day).or(() -> defaults.on(day)).orElse(MarketplaceTerms.NONE);
+    /**
+     * The terms of an order that was sold on this day. They also apply to its later refunds.
+     *
+     * @param unset those that apply while no operator has set any
+     */
+    public MarketplaceTerms on(LocalDate day, MarketplaceTerms unset) {
+      return own.on(day).or(() -> defaults.on(day)).orElse(unset);
+    }
+
+    /** As they would be after this update. */
+    public FoundMarketplaceTerms after(SetMarketplaceTerms set) {
+      return set.restaurantId() == null
+          ? new FoundMarketplaceTerms(set.appliedTo(defaults), own)
+          : new FoundMarketplaceTerms(defaults, set.appliedTo(own));
     }
 
     /** The terms of the first day, and each change up to the last day. */
-    public List<TermsSchedule.Period> between(LocalDate first, LocalDate last) {
+    public List<TermsSchedule.Period> between(
+        LocalDate first, LocalDate last, MarketplaceTerms unset) {
       List<TermsSchedule.Period> periods = new ArrayList<>();
       for (LocalDate day = first; !day.isAfter(last); day = day.plusDays(1)) {
-        if (day.equals(first) || !on(day).equals(on(day.minusDays(1)))) {
-          periods.add(new TermsSchedule.Period(day.toString(), on(day)));
+        if (day.equals(first) || !on(day, unset).equals(on(day.minusDays(1), unset))) {
+          periods.add(new TermsSchedule.Period(day.toString(), on(day, unset)));
         }
       }
       return periods;

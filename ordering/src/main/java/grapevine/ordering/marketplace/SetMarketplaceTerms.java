@@ -1,6 +1,7 @@
 package grapevine.ordering.marketplace;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
@@ -14,11 +15,14 @@ import org.jspecify.annotations.Nullable;
  * that the day is not in an earlier month. It is superseded if the schedule is full.
  *
  * @param restaurantId null for the default terms
+ * @param keepsLater true if terms that begin later stay. Else null, and not written: they are
+ *     deleted
  */
 @NullMarked
 public record SetMarketplaceTerms(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String restaurantId,
-    TermsSchedule.Period period)
+    TermsSchedule.Period period,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean keepsLater)
     implements ForcedOperation {
   public static final OperationType TYPE =
       new OperationType("set-marketplace-terms", SetMarketplaceTerms.class);
@@ -28,14 +32,27 @@ public record SetMarketplaceTerms(
     Bounds.present("period", period);
   }
 
+  @Override
+  public int level() {
+    int level = keepsLater == null ? TYPE.level() : FeatureLevel.CONFIRMED_TERMS;
+    MarketplaceTerms terms = period.terms();
+    return terms == null || terms.leastFeePence() == null
+        ? level
+        : Math.max(level, FeatureLevel.COURIER_PAY);
+  }
+
+  TermsSchedule appliedTo(TermsSchedule schedule) {
+    return schedule.with(period, keepsLater != null);
+  }
+
   /** Whether it would change the schedule. */
   public boolean changes(ForcedState state) {
-    return !before(state).with(period).equals(before(state));
+    return !appliedTo(before(state)).equals(before(state));
   }
 
   @Override
   public ForcedResult decide(ForcedState state) {
-    TermsSchedule after = before(state).with(period);
+    TermsSchedule after = appliedTo(before(state));
     if (after.periods().size() > TermsSchedule.PERIODS_MAX) {
       return ForcedResult.SUPERSEDED;
     }

@@ -57,11 +57,17 @@ public record TermsSchedule(List<Period> periods) {
         .map(Period::terms);
   }
 
-  /**
-   * The period replaces all that begin on its first day or later, so that a mistake can be undone.
-   */
-  TermsSchedule with(Period next) {
+  /** Whether a period begins after this one's first day. */
+  public boolean hasPeriodAfter(Period period) {
+    return periods.stream().anyMatch(it -> it.from.compareTo(period.from) > 0);
+  }
+
+  /** The period replaces one with the same first day. */
+  TermsSchedule with(Period next, boolean keepsLater) {
     Stream<Period> earlier = periods.stream().filter(it -> it.from.compareTo(next.from) < 0);
-    return new TermsSchedule(Stream.concat(earlier, Stream.of(next)).toList());
+    Stream<Period> later =
+        periods.stream().filter(it -> keepsLater && it.from.compareTo(next.from) > 0);
+    return new TermsSchedule(
+        Stream.concat(Stream.concat(earlier, Stream.of(next)), later).toList());
   }
 }

@@ -60,6 +60,7 @@ public record AuditedAction(
     SECOND_FACTOR_RULE_SET(Writer.CONTRACT),
     /** A marketplace's terms. Without a restaurant, the default ones. */
     TERMS_SET,
+    COURIER_PAY_DEDUCTED,
     /** The cluster does this by itself. */
     RETENTION,
     STAFF_JOB_SET(Writer.CONTRACT),
@@ -115,6 +116,9 @@ public record AuditedAction(
       }
       if (isWrittenByContract()) {
         return FeatureLevel.DECLARED_AUDIT;
+      }
+      if (this == COURIER_PAY_DEDUCTED) {
+        return FeatureLevel.COURIER_PAY;
       }
       return this == DATE_CONFIRMED ? FeatureLevel.TRUSTED_DATE : FeatureLevel.FLOOR;
     }

@@ -185,7 +185,11 @@ public record AmendOrder(
 
   @Override
   public int level() {
-    return laterDayMillis == null ? ForcedOperation.super.level() : FeatureLevel.PROMISED_PORTIONS;
+    int level =
+        laterDayMillis == null ? ForcedOperation.super.level() : FeatureLevel.PROMISED_PORTIONS;
+    return fulfilment == null || fulfilment.courierFee() == null
+        ? level
+        : Math.max(level, FeatureLevel.COURIER_PAY);
   }
 
   @Override

@@ -66,7 +66,15 @@ record AmendmentPricing(BasketQueryHandler baskets) {
                 basket,
                 quote,
                 destination,
-                fulfilment(prepare, order, restaurant.get(), basket, feePence, serviceFeePence)),
+                fulfilment(
+                    prepare,
+                    order,
+                    restaurant.get(),
+                    basket,
+                    context,
+                    subtotal,
+                    feePence,
+                    serviceFeePence)),
             limits.touchStock(basket, restaurant.get().menu())
                 || baskets.facts().isDecided(Hash128.ofHex(prepare.id()).toCallId()));
     return request.postcode() == null
@@ -131,6 +139,8 @@ record AmendmentPricing(BasketQueryHandler baskets) {
       Order order,
       Restaurant restaurant,
       QuoteRequest basket,
+      AddressContext context,
+      long subtotalPence,
       long feePence,
       long serviceFeePence)
       throws CommittedState.Outdated {
@@ -145,6 +155,10 @@ record AmendmentPricing(BasketQueryHandler baskets) {
     long forMillis = Objects.requireNonNullElse(basket.wantedAtMillis(), prepare.atMillis());
     Vat stated = vatFor(order);
     Vat vat = stated.applies() ? stated.on(Vat.dayAt(forMillis, region.zone())) : Vat.NONE;
+    DriverPolicy drivers =
+        isNewService
+            ? DriverPolicy.of(restaurant.id(), baskets.facts())
+            : Objects.requireNonNullElse(order.drivers(), DriverPolicy.PUBLIC);
     return new Fulfilment(
         FulfilmentType.DELIVERY,
         feePence,
@@ -153,9 +167,11 @@ record AmendmentPricing(BasketQueryHandler baskets) {
         vat.servicePercent(),
         baskets.position(restaurant, prepare.atMillis()),
         restaurant.postcode().map(Postcode::district).orElse(null),
-        isNewService
-            ? DriverPolicy.of(restaurant.id(), baskets.facts())
-            : Objects.requireNonNullElse(order.drivers(), DriverPolicy.PUBLIC));
+        drivers,
+        order.test() != null
+            ? null
+            : baskets.courierFee(
+                restaurant, basket, context, subtotalPence, drivers, prepare.atMillis()));
   }
 
   /** Today's rates. Whether they are added stays as it was when the order was placed. */

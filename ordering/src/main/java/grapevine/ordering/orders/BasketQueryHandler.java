@@ -10,6 +10,7 @@ import grapevine.ordering.GeoPoint;
 import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.contacts.ContactReader;
 import grapevine.ordering.contacts.OrderSubscriberLookup;
+import grapevine.ordering.marketplace.CourierFee;
 import grapevine.ordering.offers.OfferCandidate;
 import grapevine.ordering.offers.OfferChooser;
 import grapevine.ordering.offers.OfferClaims;
@@ -32,6 +33,7 @@ import grapevine.ordering.vouchers.VoucherUsageLimit;
 import grapevine.ordering.webhooks.WebhookStorageSchema;
 import grapevine.protocol.CallId;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -185,10 +187,39 @@ public record BasketQueryHandler(
             fallback
                 .map(it -> new OrderQuery.Fallback(it.quote, it.claims(), isLimited ? true : null))
                 .orElse(null),
-            OrderScreener.isNeededAt(request.restaurantId(), facts) ? true : null);
+            OrderScreener.isNeededAt(request.restaurantId(), facts) ? true : null,
+            pickedUpAt.isEmpty()
+                ? null
+                : courierFee(
+                    pickedUpAt.get(),
+                    request,
+                    basket.orElseThrow().address,
+                    quote.orElseThrow().subtotalPence(),
+                    drivers,
+                    prepare.atMillis()));
     return basket.isEmpty()
         ? prepared
         : awaiting(prepared, request, restaurant.get(), basket.get().address, prepare.atMillis());
+  }
+
+  /** As in {@link OrderBillingTerms}, for a delivery. */
+  CourierFee courierFee(
+      Restaurant restaurant,
+      QuoteRequest request,
+      AddressContext address,
+      long subtotalPence,
+      DriverPolicy drivers,
+      long atMillis)
+      throws CommittedState.Outdated {
+    if (drivers == DriverPolicy.OWN) {
+      return null;
+    }
+    long fullFeePence =
+        Destination.of(restaurant, request, address, subtotalPence)
+            .terms()
+            .fullFeeFor(subtotalPence, restaurant.metresTo(address.place()));
+    long forMillis = Objects.requireNonNullElse(request.wantedAtMillis(), atMillis);
+    return CourierFee.of(restaurant.id(), fullFeePence, forMillis, facts);
   }
 
   /**

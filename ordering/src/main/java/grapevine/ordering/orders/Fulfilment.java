@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.GeoPoint;
 import grapevine.ordering.TaxRate;
+import grapevine.ordering.marketplace.CourierFee;
 import grapevine.ordering.restaurants.DriverPolicy;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param deliveryRate null if the delivery fee has no rate of its own, like {@code serviceRate}
  * @param pickUp this and the district as in {@link PlaceOrder}
+ * @param courierFee as in {@link OrderBillingTerms}
  */
 @NullMarked
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -25,10 +27,33 @@ public record Fulfilment(
     @Nullable TaxRate serviceRate,
     @Nullable GeoPoint pickUp,
     @Nullable String district,
-    DriverPolicy drivers) {
+    DriverPolicy drivers,
+    @Nullable CourierFee courierFee) {
 
   static final Fulfilment COLLECTION =
       new Fulfilment(FulfilmentType.COLLECTION, 0, 0, null, null, null, null, DriverPolicy.PUBLIC);
+
+  /** Without a fee for public couriers. */
+  public Fulfilment(
+      FulfilmentType service,
+      long deliveryFeePence,
+      long serviceFeePence,
+      @Nullable TaxRate deliveryRate,
+      @Nullable TaxRate serviceRate,
+      @Nullable GeoPoint pickUp,
+      @Nullable String district,
+      DriverPolicy drivers) {
+    this(
+        service,
+        deliveryFeePence,
+        serviceFeePence,
+        deliveryRate,
+        serviceRate,
+        pickUp,
+        district,
+        drivers,
+        null);
+  }
 
   /** As the last amendment has set it, or else as the order was placed. */
   static Fulfilment of(PlaceOrder order, List<AmendOrder> amendments) {
@@ -45,6 +70,7 @@ public record Fulfilment(
         null,
         order.pickUp(),
         order.district(),
-        order.privacyOrNone().drivers());
+        order.privacyOrNone().drivers(),
+        order.courierFee());
   }
 }

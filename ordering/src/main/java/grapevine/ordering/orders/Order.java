@@ -3,12 +3,15 @@ package grapevine.ordering.orders;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.region.Region;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.ErasedValues;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.books.Balance;
 import grapevine.ordering.books.CashRounding;
+import grapevine.ordering.marketplace.CourierPay;
 import grapevine.ordering.migration.OldBooks;
 import grapevine.ordering.offers.AppliedOffer;
 import grapevine.ordering.payments.PaymentMethod;
@@ -47,6 +50,8 @@ import java.util.stream.Stream;
  *     Null, and then not written, once the order has ended, and if its numbers are not unique
  * @param customerMark as in {@link OrderSource}. Only the restaurant and operators see it
  * @param test as in {@link OrderBillingTerms}; not written if it is null
+ * @param courierPay what the public courier who has the delivery gets, or what a claim would
+ *     promise. Null, and then not written, if there is no such pay. The customer does not see it
  */
 public record Order(
     String id,
@@ -88,7 +93,9 @@ public record Order(
     @JsonInclude(JsonInclude.Include.NON_NULL) SaleAuthors authors,
     @JsonInclude(JsonInclude.Include.NON_NULL) String nextReceiptNumber,
     @JsonInclude(JsonInclude.Include.NON_NULL) CustomerMark customerMark,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean test)
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean test,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Level13.class)
+        CourierPay courierPay)
     implements Prices {
   static final String BY_CUSTOMER = "customer";
   static final String BY_RESTAURANT = "restaurant";
@@ -180,7 +187,8 @@ public record Order(
             ? ReceiptNumbers.ofReceipt(facts, account.receipts().size() + 1)
             : null,
         facts.source() == null ? null : facts.source().mark(),
-        facts.isTest() ? true : null);
+        facts.isTest() ? true : null,
+        new CourierEarnings(account).shown());
   }
 
   /** The lines of the order's total as it is now, with their discounts and taxes. */
@@ -203,6 +211,12 @@ public record Order(
     copy.events = new ArrayList<>(events);
     copy.events.addAll(more);
     copy.nextReceiptNumber = next.isFinal() ? null : nextReceiptNumber;
+    // An order that ends before it has left the kitchen pays no courier.
+    boolean endsInKitchen =
+        next.isFinal()
+            && !status.equals(next.publicName())
+            && !status.equals(OrderStatus.OUT_FOR_DELIVERY.publicName());
+    copy.courierPay = endsInKitchen ? null : courierPay;
     return copy.order();
   }
 
@@ -472,6 +486,15 @@ public record Order(
     return copy.order();
   }
 
+  Order withoutCourierPay() {
+    if (courierPay == null) {
+      return this;
+    }
+    Copy copy = new Copy();
+    copy.courierPay = null;
+    return copy.order();
+  }
+
   /** The same order without refunds and disputes; see {@link OrderFieldVisibility}. */
   Order withoutRefunds() {
     if (payment == null) {
@@ -530,6 +553,7 @@ public record Order(
     SaleAuthors authors = Order.this.authors;
     String nextReceiptNumber = Order.this.nextReceiptNumber;
     CustomerMark customerMark = Order.this.customerMark;
+    CourierPay courierPay = Order.this.courierPay;
 
     Order order() {
       return new Order(
@@ -571,7 +595,8 @@ public record Order(
           authors,
           nextReceiptNumber,
           customerMark,
-          test);
+          test,
+          courierPay);
     }
   }
 }

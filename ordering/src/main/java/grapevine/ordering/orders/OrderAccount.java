@@ -11,6 +11,7 @@ import grapevine.ordering.books.PostingRules;
 import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.books.Sale;
 import grapevine.ordering.books.Transfer;
+import grapevine.ordering.marketplace.PayPromise;
 import grapevine.ordering.migration.OldBooks;
 import grapevine.ordering.migration.ReleasedJournal;
 import grapevine.ordering.migration.ReleasedOrders;
@@ -45,6 +46,7 @@ public final class OrderAccount {
   private final List<OrderEvent> operations;
   private final MoneyJournal journal;
   private final @Nullable Driver driver;
+  private final List<PayPromise> promises;
   private final LineNumbers numbers = new LineNumbers();
   private final PostingRules rules;
   private final ReleasedOrders released;
@@ -99,6 +101,18 @@ public final class OrderAccount {
       List<OrderProgress.Event> events,
       MoneyJournal journal,
       @Nullable Driver driver) {
+    this(placed, paying, status, events, journal, driver, List.of());
+  }
+
+  OrderAccount(
+      PlaceOrder placed,
+      PaymentState paying,
+      OrderStatus status,
+      List<OrderProgress.Event> events,
+      MoneyJournal journal,
+      @Nullable Driver driver,
+      List<PayPromise> promises) {
+    this.promises = promises;
     this.placed = placed;
     this.paying = paying;
     this.status = status;
@@ -162,6 +176,11 @@ public final class OrderAccount {
 
   public @Nullable Driver driver() {
     return driver;
+  }
+
+  /** What the claims of public couriers have promised them. */
+  public List<PayPromise> promises() {
+    return promises;
   }
 
   /** The oldest first. */

@@ -1,6 +1,7 @@
 package grapevine.ordering.orders;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.marketplace.CourierFee;
 import grapevine.ordering.offers.OfferClaims;
 import grapevine.ordering.payments.CheckoutParameters;
 import grapevine.ordering.payments.PaymentMethod;
@@ -30,6 +31,8 @@ import grapevine.ordering.restaurants.Vat;
  *     {@link ReceiptNumbers}. Null in older orders
  * @param test true if the order is paid in Stripe's test mode. Such an order stays out of the books
  *     and takes no money in person. Else null
+ * @param courierFee null unless it is a delivery that a marketplace's public couriers can claim,
+ *     and in older orders
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OrderBillingTerms(
@@ -48,7 +51,8 @@ public record OrderBillingTerms(
     Boolean fixedReceipts,
     Boolean payPal,
     Integer booksLevel,
-    Boolean test) {
+    Boolean test,
+    CourierFee courierFee) {
   /** It rises only when a rule of the books changes, and not with the cluster's feature level. */
   private static final int BOOKS_LEVEL = 12;
 
@@ -82,6 +86,7 @@ public record OrderBillingTerms(
         null,
         null,
         null,
+        null,
         null);
   }
 
@@ -108,7 +113,8 @@ public record OrderBillingTerms(
         true,
         payPal,
         BOOKS_LEVEL,
-        test);
+        test,
+        courierFee);
   }
 
   /** These terms with PayPal on the payment page. */
@@ -129,10 +135,32 @@ public record OrderBillingTerms(
         fixedReceipts,
         true,
         booksLevel,
-        test);
+        test,
+        courierFee);
   }
 
-  /** These terms with the mark of a test order. */
+  public OrderBillingTerms with(CourierFee fee) {
+    return new OrderBillingTerms(
+        method,
+        account,
+        returnUrl,
+        vat,
+        breakdown,
+        claims,
+        language,
+        counter,
+        cashStepPence,
+        localMethods,
+        deadline,
+        deviceSale,
+        fixedReceipts,
+        payPal,
+        booksLevel,
+        test,
+        fee);
+  }
+
+  /** These terms with the mark of a test order, which pays no courier. */
   public OrderBillingTerms asTest() {
     return new OrderBillingTerms(
         method,
@@ -150,6 +178,7 @@ public record OrderBillingTerms(
         fixedReceipts,
         payPal,
         booksLevel,
-        true);
+        true,
+        null);
   }
 }

@@ -47,6 +47,7 @@ public record OrderCommand(
    * @param voidTap null unless staff cancel a paid sale, and in older commands
    * @param early true if the order is handed over ahead of its day; else null. An older early sale
    *     is in the order's journal instead
+   * @param pickedUpBy the public courier who earns their pay with this pick-up; else null
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Closing(
@@ -54,10 +55,11 @@ public record OrderCommand(
       List<PaymentPart> payments,
       HandOver handOver,
       VoidTap voidTap,
-      Boolean early) {
+      Boolean early,
+      String pickedUpBy) {
     public Closing(
         List<String> amendments, List<PaymentPart> payments, HandOver handOver, VoidTap voidTap) {
-      this(amendments, payments, handOver, voidTap, null);
+      this(amendments, payments, handOver, voidTap, null, null);
     }
 
     public Closing(List<String> amendments, List<PaymentPart> payments, HandOver handOver) {
@@ -139,6 +141,11 @@ public record OrderCommand(
         new Closing(sale.amendmentIds(), null, null, tap));
   }
 
+  /** As in {@link Closing}. */
+  public String pickedUpBy() {
+    return closing == null ? null : closing.pickedUpBy;
+  }
+
   /** Null unless the command says what was paid. */
   public List<PaymentPart> payments() {
     return closing == null ? null : closing.payments;
@@ -151,12 +158,12 @@ public record OrderCommand(
 
   /** Only for a command that has a hand-over. */
   public OrderCommand with(HandOver other) {
-    return with(new Closing(closing.amendments, null, other, null, closing.early));
+    return with(new Closing(closing.amendments, null, other, null, closing.early, null));
   }
 
   /** Only for a command that has a hand-over. */
   public OrderCommand asEarly() {
-    return with(new Closing(closing.amendments, null, closing.handOver, null, true));
+    return with(new Closing(closing.amendments, null, closing.handOver, null, true, null));
   }
 
   public boolean handsOverEarly() {
@@ -167,6 +174,9 @@ public record OrderCommand(
   public int level() {
     if (handOver() != null && handOver().tapId() != null) {
       return FeatureLevel.HAND_OVER_TAPS;
+    }
+    if (pickedUpBy() != null) {
+      return FeatureLevel.COURIER_PAY;
     }
     return handsOverEarly() ? FeatureLevel.CAUSAL_EARLY_SALES : OrderEvent.super.level();
   }

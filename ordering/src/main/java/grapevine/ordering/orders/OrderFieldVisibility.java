@@ -17,7 +17,7 @@ public enum OrderFieldVisibility {
   /** For operators, and for staff who have ordered from their own restaurant. */
   ALL,
 
-  /** All but the kitchen's words. */
+  /** All but the kitchen's words and the courier's pay. */
   CUSTOMER,
 
   /**
@@ -62,12 +62,14 @@ public enum OrderFieldVisibility {
       case ALL -> order;
       case CUSTOMER ->
           order.lines().stream().allMatch(line -> line.kitchen() == null)
-              ? order
-              : order.showing(
-                  withoutKitchenWords(order.lines()),
-                  order.deliverTo(),
-                  order.note(),
-                  order.doorNote());
+              ? order.withoutCourierPay()
+              : order
+                  .withoutCourierPay()
+                  .showing(
+                      withoutKitchenWords(order.lines()),
+                      order.deliverTo(),
+                      order.note(),
+                      order.doorNote());
       case KITCHEN ->
           order.doorNote() == null
                   || order.staysInHouse()

@@ -9,6 +9,7 @@ import grapevine.ordering.GeoPoint;
 import grapevine.ordering.IndexEntry;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.marketplace.PayPromise;
 import grapevine.ordering.payments.MoneyJournal;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.places.DeliveryOfferMapCell;
@@ -40,6 +41,7 @@ import java.util.Set;
  * @param events the oldest first
  * @param ofEvents the status without what the payment record says
  * @param claim null while no courier has claimed it
+ * @param promises as in {@link OrderStorageSchema.ClaimFact}
  * @param reservation null without one
  * @param rowsHash the sum of the content hashes of the order and its events
  * @param bytes the size of these rows
@@ -49,6 +51,7 @@ public record OrderProgress(
     List<Event> events,
     OrderStatus ofEvents,
     Claim claim,
+    List<PayPromise> promises,
     Reservation reservation,
     PaymentState paying,
     OrderEventSendState announcing,
@@ -142,6 +145,7 @@ public record OrderProgress(
         List.of(),
         facts.map(PlaceOrder::firstStatus).orElse(OrderStatus.PLACED),
         null,
+        List.of(),
         null,
         facts.map(PaymentState::of).orElse(PaymentState.NOT_ONLINE),
         facts
@@ -174,6 +178,7 @@ public record OrderProgress(
           events,
           ofEvents,
           change.isClaim() ? claimIn(change) : claim,
+          change.isClaim() ? change.claim().promises() : promises,
           change.reservation() == null ? reservation : change.reservation(),
           change.book() == null ? paying : paying.with(change.book(), row),
           announcing.after(change),
@@ -188,6 +193,7 @@ public record OrderProgress(
         List.copyOf(all),
         ofEvents.join(event.target()),
         claim,
+        promises,
         reservation,
         paying.after(event, row),
         announcing.after(change),
@@ -230,7 +236,13 @@ public record OrderProgress(
                     ? new OrderAccount.Driver(claim.courier, claim.isPublic)
                     : null);
     return new OrderAccount(
-        placed.facts, shown, status(), events, MoneyJournal.of(stored, shown.book()), driver);
+        placed.facts,
+        shown,
+        status(),
+        events,
+        MoneyJournal.of(stored, shown.book()),
+        driver,
+        promises);
   }
 
   /** The same without what only jobs need, and {@link #order} and {@link #account} do not read. */
@@ -240,6 +252,7 @@ public record OrderProgress(
         events,
         ofEvents,
         claim,
+        promises,
         null,
         paying,
         OrderEventSendState.NOTHING,

@@ -14,6 +14,7 @@ import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.books.Transfer;
+import grapevine.ordering.marketplace.CourierFee;
 import grapevine.ordering.offers.OfferClaims;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.ProviderStatus;
@@ -144,7 +145,9 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
           Long laterDayMillis,
       @JsonInclude(JsonInclude.Include.NON_NULL) Fallback fallback,
       @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Level13.class)
-          Boolean screened)
+          Boolean screened,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Level13.class)
+          CourierFee courierFee)
       implements Answer {
 
     /** The order at the price of its fallback, as a causal update. */
@@ -184,7 +187,8 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
           fallback.claims,
           laterDayMillis,
           uses == null ? fallback : null,
-          screened);
+          screened,
+          courierFee);
     }
 
     /** Whether this is a causal update although it has limits. */

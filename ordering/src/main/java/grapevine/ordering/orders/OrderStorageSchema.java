@@ -2,10 +2,13 @@ package grapevine.ordering.orders;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.DerivedIds;
+import grapevine.ordering.ForcedState;
 import grapevine.ordering.ForcedStorageSchema;
 import grapevine.ordering.ImmutableFact;
 import grapevine.ordering.IndexKeys;
+import grapevine.ordering.marketplace.PayPromise;
 import grapevine.ordering.payments.Payment;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -78,10 +81,49 @@ public final class OrderStorageSchema {
    * @param courier null if the courier has released it
    * @param publicCourier false for one of the restaurant's own drivers. Null, and then not written,
    *     in older claims
+   * @param promises one for each public courier who has claimed it. Not written if there is none
    */
   public record ClaimFact(
-      String courier, @JsonInclude(JsonInclude.Include.NON_NULL) Boolean publicCourier)
-      implements ImmutableFact {}
+      String courier,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean publicCourier,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PayPromise> promises)
+      implements ImmutableFact {
+
+    /** Beyond this, the oldest promise is dropped, and by preference one that was given up. */
+    private static final int PROMISES_MAX = 50;
+
+    public ClaimFact {
+      promises = promises == null ? List.of() : List.copyOf(promises);
+    }
+
+    public ClaimFact(String courier, Boolean publicCourier) {
+      this(courier, publicCourier, List.of());
+    }
+
+    /** Also for a delivery that nobody has claimed yet. */
+    public static ClaimFact in(ForcedState state, String orderId) {
+      return state.find(claimKey(orderId), ClaimFact.class).orElse(new ClaimFact(null, null));
+    }
+
+    public Optional<PayPromise> promiseTo(String courierId) {
+      return promises.stream().filter(it -> it.courier().equals(courierId)).findFirst();
+    }
+
+    public ClaimFact heldBy(String courierId, Boolean isPublic) {
+      return new ClaimFact(courierId, isPublic, promises);
+    }
+
+    /** The promise replaces an earlier one to the same courier. */
+    public ClaimFact with(PayPromise promise) {
+      List<PayPromise> all = new ArrayList<>(promises);
+      all.removeIf(it -> it.courier().equals(promise.courier()));
+      if (all.size() == PROMISES_MAX) {
+        all.remove(all.stream().filter(it -> it.givenUp() != null).findFirst().orElse(all.get(0)));
+      }
+      all.add(promise);
+      return new ClaimFact(courier, publicCourier, all);
+    }
+  }
 
   public static String claimKey(String orderId) {
     return ForcedStorageSchema.key(ForcedStorageSchema.CLAIM, orderId);

@@ -19,6 +19,7 @@ import grapevine.ordering.OperationKind;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.books.CashRounding;
+import grapevine.ordering.marketplace.CourierFee;
 import grapevine.ordering.migration.OldBooks;
 import grapevine.ordering.offers.OfferClaims;
 import grapevine.ordering.payments.CheckoutParameters;
@@ -149,6 +150,7 @@ public record PlaceOrder(
     int level = ForcedOperation.super.level();
     level = laterDayMillis() == null ? level : Math.max(level, FeatureLevel.PROMISED_PORTIONS);
     level = source == null ? level : Math.max(level, FeatureLevel.UNPAID_LIMITS);
+    level = courierFee() == null ? level : Math.max(level, FeatureLevel.COURIER_PAY);
     return isTest() ? Math.max(level, FeatureLevel.TEST_ORDERS) : level;
   }
 
@@ -184,6 +186,11 @@ public record PlaceOrder(
   /** As in {@link OrderBillingTerms}. */
   public DeviceSale deviceSale() {
     return billing == null ? null : billing.deviceSale();
+  }
+
+  /** As in {@link OrderBillingTerms}. */
+  public CourierFee courierFee() {
+    return billing == null ? null : billing.courierFee();
   }
 
   /** Null unless a device has sent it late. */

@@ -108,6 +108,11 @@ public record DeliveryTerms(
     return fee + zone(metres).map(Zone::extraFeePence).orElse(0L);
   }
 
+  /** The fee without the reduction that a large basket gets. */
+  public long fullFeeFor(long subtotalPence, Integer metres) {
+    return Math.max(feeFor(0, metres), feeFor(subtotalPence, metres));
+  }
+
   public long minimumAt(Integer metres) {
     return zone(metres).map(Zone::minimumOrderPence).orElse(minimumOrderPence);
   }

@@ -1,7 +1,11 @@
 package grapevine.ordering.takings;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.marketplace.CourierPay;
+import grapevine.ordering.marketplace.DeliveryEarning;
 import grapevine.ordering.state.CommittedState;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,10 +20,16 @@ import org.jspecify.annotations.Nullable;
  * @param lateOrders those that have changed their month after it had ended
  * @param lateBalancePence their part of the balance
  * @param couriers the public couriers, in the order of their ids
+ * @param promisedPay true if a courier has earned a promised pay; else null
  */
 @NullMarked
 public record MarketplaceTakings(
-    Shares shares, int lateOrders, long lateBalancePence, List<Courier> couriers) {
+    Shares shares,
+    int lateOrders,
+    long lateBalancePence,
+    List<Courier> couriers,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Level13.class)
+        @Nullable Boolean promisedPay) {
   public MarketplaceTakings {
     couriers = List.copyOf(couriers);
   }
@@ -27,7 +37,9 @@ public record MarketplaceTakings(
   /**
    * What one order adds on one day.
    *
-   * @param courierId null unless a public courier has delivered it
+   * @param courierId the first of the earnings' couriers; null if there is none
+   * @param soldOn the day of the sale; null if it is this day
+   * @param earnings what the shares have for each public courier
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record OrderRow(
@@ -36,11 +48,23 @@ public record MarketplaceTakings(
       String day,
       @Nullable String courierId,
       boolean late,
-      Shares shares) {}
+      Shares shares,
+      @JsonView(FeatureLevel.Level13.class) @Nullable String soldOn,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonView(FeatureLevel.Level13.class)
+          List<DeliveryEarning> earnings) {
+
+    public OrderRow {
+      earnings = earnings == null ? List.of() : List.copyOf(earnings);
+    }
+
+    public boolean hasPromisedPay() {
+      return earnings.stream().anyMatch(DeliveryEarning::promised);
+    }
+  }
 
   /**
    * @param name null if the account is not known
-   * @param owedPence what the operator owes the courier
+   * @param owedPence what the operator owes the courier: the sum of these fees and tips
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Courier(
@@ -68,7 +92,7 @@ public record MarketplaceTakings(
       String name = facts.nameOf(it.id).orElse(null);
       named.add(new Courier(it.id, name, it.deliveries, it.feePence, it.tipPence, it.owedPence));
     }
-    return new MarketplaceTakings(shares, lateOrders, lateBalancePence, named);
+    return new MarketplaceTakings(shares, lateOrders, lateBalancePence, named, promisedPay);
   }
 
   /** Adds up orders, or the takings of several days. Not thread-safe. */
@@ -77,21 +101,25 @@ public record MarketplaceTakings(
     private Shares shares = Shares.ZERO;
     private int lateOrders;
     private long lateBalancePence;
+    private boolean hasPromisedPay;
 
     void add(OrderRow order) {
       Shares own = order.shares;
       shares = shares.plus(own);
       lateOrders += order.late ? 1 : 0;
       lateBalancePence += order.late ? own.balancePence() : 0;
-      if (order.courierId != null) {
+      hasPromisedPay |= order.hasPromisedPay();
+      for (DeliveryEarning earning : order.earnings) {
+        CourierPay pay = earning.pay();
+        int deliveries = earning.promised() ? 1 : own.deliveries();
         add(
             new Courier(
-                order.courierId,
+                earning.courierId(),
                 null,
-                own.deliveries(),
-                own.deliveryFees().basisPence(),
-                own.tips().basisPence(),
-                own.couriersPence()));
+                deliveries,
+                pay.feePence(),
+                pay.tipPence(),
+                pay.totalPence()));
       }
     }
 
@@ -99,6 +127,7 @@ public record MarketplaceTakings(
       shares = shares.plus(other.shares);
       lateOrders += other.lateOrders;
       lateBalancePence += other.lateBalancePence;
+      hasPromisedPay |= other.promisedPay != null;
       other.couriers.forEach(this::add);
     }
 
@@ -108,7 +137,11 @@ public record MarketplaceTakings(
 
     MarketplaceTakings takings() {
       return new MarketplaceTakings(
-          shares, lateOrders, lateBalancePence, List.copyOf(couriers.values()));
+          shares,
+          lateOrders,
+          lateBalancePence,
+          List.copyOf(couriers.values()),
+          hasPromisedPay ? true : null);
     }
   }
 }

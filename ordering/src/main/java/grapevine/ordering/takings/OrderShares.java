@@ -13,6 +13,7 @@ import grapevine.ordering.orders.OrderAccount;
 import grapevine.ordering.orders.OrderContents;
 import grapevine.ordering.orders.PlaceOrder;
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.NullMarked;
 
@@ -23,37 +24,51 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class OrderShares {
+  /** Whatever other entries move has gone back to the customer, or returned from such a try. */
+  private static final Set<EntryKind> NO_REFUNDS =
+      Set.of(EntryKind.PAYMENT, EntryKind.DISPUTE, EntryKind.DISPUTE_WON);
+
   private final OrderLedger ledger;
   private final MarketplaceTerms terms;
-  private final boolean isByPublicCourier;
+  private final boolean hasOldDelivery;
+  private final boolean hasOperatorsVoucher;
 
   private long foodPence;
   private long serviceFeePence;
   private long deliveryFeePence;
   private long tipPence;
   private long paidPence;
+  private long refundedPence;
+  private long refundedInPersonPence;
 
-  private OrderShares(OrderLedger ledger, MarketplaceTerms terms, boolean isByPublicCourier) {
-    this.ledger = ledger;
-    this.terms = terms;
-    this.isByPublicCourier = isByPublicCourier;
-  }
+  /** The most that was ever sold. */
+  private long mostFoodPence;
+
+  private long mostServiceFeePence;
+
+  /** What is no longer sold, but is shared as if it was. See {@link #keepSharing}. */
+  private long keptFoodPence;
+
+  private long keptServiceFeePence;
 
   /**
-   * The shares of the entries in a period.
-   *
    * @param terms those of the day of the sale
-   * @param isByPublicCourier whether a public courier has delivered it
+   * @param hasOldDelivery whether a public courier has delivered it without a promised pay. The fee
+   *     and the tip then follow the sale. A promised pay is not part of these shares
    */
-  static Shares of(
+  OrderShares(
       OrderLedger ledger,
       MarketplaceTerms terms,
-      boolean isByPublicCourier,
-      LongPredicate isInPeriod) {
-    return new OrderShares(ledger, terms, isByPublicCourier).sum(isInPeriod);
+      boolean hasOldDelivery,
+      boolean hasOperatorsVoucher) {
+    this.ledger = ledger;
+    this.terms = terms;
+    this.hasOldDelivery = hasOldDelivery;
+    this.hasOperatorsVoucher = hasOperatorsVoucher;
   }
 
-  private Shares sum(LongPredicate isInPeriod) {
+  /** The shares of the entries in a period. Call it once. */
+  Shares sum(LongPredicate isInPeriod) {
     List<Entry> entries = ledger.booked();
     OrderAccount order = ledger.order();
     int lastRemoval = lastRemoval(entries);
@@ -75,12 +90,63 @@ final class OrderShares {
   }
 
   private void post(Entry entry) {
+    long foodBefore = foodPence + keptFoodPence;
+    long serviceFeeBefore = serviceFeePence + keptServiceFeePence;
+    postTransfers(entry);
+    if (entry.kind() != EntryKind.CASH_ROUNDING) {
+      postSales(entry);
+    }
+    mostFoodPence = Math.max(mostFoodPence, foodPence);
+    mostServiceFeePence = Math.max(mostServiceFeePence, serviceFeePence);
+    long byHandPence = onlineReturnedByHand(entry);
+    if (byHandPence > -entry.sales().stream().mapToLong(Sale::grossPence).sum()) {
+      // It returns an overpayment, which an earlier entry has taken off the sale.
+      keepSharing(byHandPence, mostFoodPence, mostServiceFeePence);
+    } else if (byHandPence > 0) {
+      keepSharing(byHandPence, foodBefore, serviceFeeBefore);
+    }
+  }
+
+  private void postTransfers(Entry entry) {
+    boolean isRefund = !NO_REFUNDS.contains(entry.kind());
     for (Transfer transfer : entry.transfers()) {
-      paidPence += transfer.method() == ReportedPaymentMethod.UNPAID ? 0 : transfer.pence();
+      long pence = transfer.method() == ReportedPaymentMethod.UNPAID ? 0 : transfer.pence();
+      paidPence += pence;
+      if (isRefund) {
+        refundedPence -= pence;
+        refundedInPersonPence -= transfer.method() == ReportedPaymentMethod.ONLINE ? 0 : pence;
+      }
     }
-    if (entry.kind() == EntryKind.CASH_ROUNDING) {
-      return;
+  }
+
+  /** Leaves out the debt of a refund that has failed at Stripe, which staff cannot make up. */
+  private static long onlineReturnedByHand(Entry entry) {
+    long pence = 0;
+    for (Transfer transfer : entry.transfers()) {
+      if (transfer.method() == ReportedPaymentMethod.UNPAID) {
+        return 0;
+      }
+      if (transfer.payment() == ReportedPaymentMethod.ONLINE
+          && transfer.method() != ReportedPaymentMethod.ONLINE) {
+        pence -= transfer.settledPence();
+      }
     }
+    return pence;
+  }
+
+  /**
+   * Stripe has paid the restaurant, and only its staff say that they have given the money back. So
+   * the operator keeps its share of that much food and service fee, up to these amounts.
+   */
+  private void keepSharing(long pence, long foodMaxPence, long serviceFeeMaxPence) {
+    long serviceFee =
+        Math.min(pence, Math.max(0, serviceFeeMaxPence - serviceFeePence - keptServiceFeePence));
+    keptServiceFeePence += serviceFee;
+    keptFoodPence +=
+        Math.min(pence - serviceFee, Math.max(0, foodMaxPence - foodPence - keptFoodPence));
+  }
+
+  private void postSales(Entry entry) {
     for (Sale sale : entry.sales()) {
       long pence = sale.grossPence() - TaxAmount.totalPence(sale.taxes());
       Integer line = sale.line();
@@ -97,37 +163,36 @@ final class OrderShares {
   }
 
   private Shares shares(OrderContents contents) {
-    boolean isSold = foodPence + serviceFeePence + deliveryFeePence + tipPence > 0 || isFreeMeal();
-    long discountPence = isSold ? voucherPence(contents) : 0;
+    long sharedFoodPence = foodPence + keptFoodPence;
+    long sharedServiceFeePence = serviceFeePence + keptServiceFeePence;
+    boolean isFree = isFoodFree(contents);
+    boolean isSold =
+        sharedFoodPence + sharedServiceFeePence + deliveryFeePence + tipPence > 0
+            || (isFoodFree(ledger.order().contents()) && !ledger.order().status().isLost());
+    // A customer whose dishes are all refunded can use the voucher again.
+    boolean isVoucherUsed = hasOperatorsVoucher && isSold && (foodPence > 0 || isFree);
     // Whoever has offered free delivery pays for it, and not the courier.
     long waivedPence = isSold ? AppliedOffer.deliveryPence(contents.offers()) : 0;
-    long fee = isByPublicCourier ? deliveryFeePence + waivedPence : 0;
-    long tip = isByPublicCourier ? tipPence : 0;
-    return new Shares(
-        isSold ? 1 : 0,
-        isByPublicCourier ? 1 : 0,
-        paidPence,
-        new Shares.Line(foodPence, terms.commissionOn(foodPence)),
-        isSold ? terms.perOrderPence() : 0,
-        new Shares.Line(serviceFeePence, owed(terms.serviceFeeTo(), serviceFeePence)),
-        new Shares.Line(discountPence, owed(terms.vouchersPaidBy(), -discountPence)),
-        new Shares.Line(fee, owed(terms.deliveryTo(), fee)),
-        new Shares.Line(tip, owed(terms.deliveryTo(), tip)),
-        terms.deliveryTo() == MarketplaceTerms.Party.COURIER ? fee + tip : 0);
+    Shares amounts =
+        new Shares(
+            isSold ? 1 : 0,
+            hasOldDelivery ? 1 : 0,
+            paidPence,
+            new Shares.Line(sharedFoodPence, 0),
+            0,
+            new Shares.Line(sharedServiceFeePence, 0),
+            new Shares.Line(isVoucherUsed ? voucherPence(contents) : 0, 0),
+            new Shares.Line(hasOldDelivery ? deliveryFeePence + waivedPence : 0, 0),
+            new Shares.Line(hasOldDelivery ? tipPence : 0, 0),
+            0,
+            new Shares.Refunds(refundedPence, refundedInPersonPence));
+    return amounts.under(terms, false);
   }
 
-  /**
-   * An order that discounts have paid in full has no postings that could show whether it stands.
-   */
-  private boolean isFreeMeal() {
-    OrderContents contents = ledger.order().contents();
-    return contents.totalPence() == 0
-        && contents.subtotalPence() > 0
-        && !ledger.order().status().isLost();
-  }
-
-  private static long owed(MarketplaceTerms.Party party, long pence) {
-    return party == MarketplaceTerms.Party.RESTAURANT ? 0 : pence;
+  /** Food that discounts have paid in full has no postings that could show whether it is sold. */
+  private static boolean isFoodFree(OrderContents contents) {
+    long offFoodPence = contents.discountPence() - AppliedOffer.deliveryPence(contents.offers());
+    return contents.subtotalPence() > 0 && offFoodPence == contents.subtotalPence();
   }
 
   /**

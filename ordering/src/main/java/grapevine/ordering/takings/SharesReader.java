@@ -2,11 +2,18 @@ package grapevine.ordering.takings;
 
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.accounts.AccountStorageSchema;
+import grapevine.ordering.marketplace.DeliveryEarning;
 import grapevine.ordering.marketplace.GetMarketplaceTerms;
+import grapevine.ordering.marketplace.MarketplaceTerms;
+import grapevine.ordering.orders.CourierEarnings;
 import grapevine.ordering.orders.OrderAccount;
 import grapevine.ordering.orders.OrderNumber;
+import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.restaurants.DriverPolicy;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.vouchers.VoucherCodeNormalizer;
+import grapevine.ordering.vouchers.VoucherStorageSchema;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -26,26 +33,64 @@ record SharesReader(
   /** Empty if the order adds nothing on this day. */
   Optional<MarketplaceTakings.OrderRow> of(OrderLedger ledger) throws CommittedState.Outdated {
     OrderAccount order = ledger.order();
-    String courierId = publicCourier(order);
     BusinessDay soldOn = BusinessDay.at(ledger.soldAtMillis(), day.zone());
+    boolean isDayOfSale = soldOn.equals(day);
+    MarketplaceTerms agreed = terms.on(soldOn.date(), MarketplaceTerms.NONE);
+    String oldCourier = order.promises().isEmpty() ? publicCourier(order) : null;
     long from = day.startMillis();
     long end = day.endMillis();
     Shares shares =
-        OrderShares.of(
-            ledger,
-            terms.on(soldOn.date()),
-            courierId != null,
-            millis -> from <= millis && millis < end);
+        new OrderShares(ledger, agreed, oldCourier != null, hasOperatorsVoucher(order.placed()))
+            .sum(millis -> from <= millis && millis < end);
+    List<DeliveryEarning> earnings = List.of();
+    if (oldCourier != null) {
+      earnings =
+          List.of(
+              new DeliveryEarning(
+                  oldCourier,
+                  agreed.deliveryTo(),
+                  shares.deliveryFees().basisPence(),
+                  shares.tips().basisPence(),
+                  false,
+                  false,
+                  0,
+                  null));
+    } else if (isDayOfSale) {
+      earnings = new CourierEarnings(order).earned();
+      for (DeliveryEarning earning : earnings) {
+        shares = shares.plus(Shares.of(earning));
+      }
+    }
     String id = order.placed().orderId();
-    boolean isLate =
-        soldOn.equals(day) && (recordedLate.contains(id) || hasChangedAfterMonth(ledger));
+    boolean isLate = isDayOfSale && (recordedLate.contains(id) || hasChangedAfterMonth(ledger));
     // A sale that was cancelled after its month adds nothing, but the statement must say so.
-    if (shares.equals(Shares.ZERO) && (!isLate || ledger.booked().isEmpty())) {
+    if (!shares.hasAmounts() && (!isLate || ledger.booked().isEmpty())) {
       return Optional.empty();
     }
     return Optional.of(
         new MarketplaceTakings.OrderRow(
-            id, OrderNumber.of(id), day.date().toString(), courierId, isLate, shares));
+            id,
+            OrderNumber.of(id),
+            day.date().toString(),
+            earnings.isEmpty() ? null : earnings.get(0).courierId(),
+            isLate,
+            shares,
+            isDayOfSale ? null : soldOn.date().toString(),
+            earnings));
+  }
+
+  /** A voucher that is not stored is a built-in one. */
+  private boolean hasOperatorsVoucher(PlaceOrder order) throws CommittedState.Outdated {
+    Optional<String> code =
+        Optional.ofNullable(order.voucher()).flatMap(VoucherCodeNormalizer::parse);
+    // A voucher's issuer never changes, so its further uses need not make cached days invalid.
+    return code.isPresent()
+        && committed
+            .unrecorded()
+            .fact(
+                VoucherStorageSchema.voucherKey(code.get()), VoucherStorageSchema.VoucherFact.class)
+            .map(VoucherStorageSchema.VoucherFact::restaurantId)
+            .isEmpty();
   }
 
   /**
@@ -54,12 +99,13 @@ record SharesReader(
   private boolean hasChangedAfterMonth(OrderLedger ledger) {
     long endMillis = day.endOfMonthMillis();
     return ledger.order().handedOverAtMillis() >= endMillis
+        || new CourierEarnings(ledger.order()).hasChangedSince(endMillis)
         || ledger.booked().stream()
             .map(entry -> entry.cause().happenedMillis())
             .anyMatch(millis -> millis != null && millis >= endMillis);
   }
 
-  /** Null unless a public courier has delivered the order. */
+  /** For a claim without a promise. Null unless a public courier has delivered the order. */
   private @Nullable String publicCourier(OrderAccount order) throws CommittedState.Outdated {
     OrderAccount.Driver driver = order.driver();
     if (driver == null || !order.wasCompleted()) {

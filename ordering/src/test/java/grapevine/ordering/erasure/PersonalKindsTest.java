@@ -48,6 +48,7 @@ class PersonalKindsTest {
   /** Ids, amounts, open data, and what businesses say of themselves. And the wish for no mail. */
   private static final String OTHER_OPERATIONS =
       """
+      record-late-pick-up deduct-courier-pay
       end-session claim-delivery release-delivery adjust-reservation reserve-places pay-at-door
       start-telling queue-surprise-alert take-action announce stop-mail note-export withdraw-invitation
       ask-erasure ask-retention advance-erasure erase-rows confirm-erasures

@@ -77,13 +77,18 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
         .bind("markOrderReady", endpoint(OrderCommandKind.READY))
         .bind("collectOrder", endpoint(OrderCommandKind.COLLECT))
         .bind("delayOrder", endpoint(OrderCommandKind.DELAY))
-        .bind("pickUpOrder", endpoint(OrderCommandKind.PICK_UP))
+        .bind("pickUpOrder", calls.write(this::pickUp))
         .bind("deliverOrder", endpoint(OrderCommandKind.DELIVER))
         .bind("failDelivery", endpoint(OrderCommandKind.FAIL));
   }
 
   private Endpoint endpoint(OrderCommandKind kind) {
     return calls.write(call -> answer(call, kind));
+  }
+
+  private CompletableFuture<Reply> pickUp(ApiCallContext call) {
+    LatePickUp late = new LatePickUp(call, PathIds.order(call.request()));
+    return answer(call, OrderCommandKind.PICK_UP).exceptionallyCompose(late::after);
   }
 
   private CompletableFuture<Reply> answer(ApiCallContext call, OrderCommandKind kind) {
@@ -366,6 +371,10 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
     OrderStatus target =
         OrderTransition.of(command.kind, by).map(OrderTransition::to).orElse(OrderStatus.LOWEST);
     boolean closes = target.isFinal() || target == OrderStatus.OUT_FOR_DELIVERY;
+    String earner =
+        command.kind == OrderCommandKind.PICK_UP && order.courierPay() != null
+            ? order.courier()
+            : null;
     return new OrderCommand(
         command.orderId,
         null,
@@ -378,8 +387,8 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
         command.kind == OrderCommandKind.FAIL ? order.courier() : null,
         null,
         null,
-        closes && !order.amendments().isEmpty()
-            ? new OrderCommand.Closing(order.amendmentIds(), null)
+        earner != null || (closes && !order.amendments().isEmpty())
+            ? new OrderCommand.Closing(order.amendmentIds(), null, null, null, null, earner)
             : null);
   }
 

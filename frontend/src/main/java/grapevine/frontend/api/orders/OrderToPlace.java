@@ -335,7 +335,7 @@ record OrderToPlace(
   }
 
   /** An order names only a voucher that it uses. */
-  private String voucher(OrderQuery.PreparedOrder prepared) {
+  String voucher(OrderQuery.PreparedOrder prepared) {
     return prepared.quote().breakdown().offers().stream()
         .filter(AppliedOffer::cameFromVoucher)
         .map(AppliedOffer::code)
@@ -369,7 +369,8 @@ record OrderToPlace(
                   hasLocalMethods ? true : null,
                   CheckoutParameters.deadlineOf(atMillis, Translator.of(region, language)),
                   null)
-              .withCurrentRules();
+              .withCurrentRules()
+              .with(prepared.courierFee());
       OrderBillingTerms marked = prepared.payment().testMode() == null ? terms : terms.asTest();
       return offersPayPal ? marked.withPayPal() : marked;
     }
@@ -386,7 +387,8 @@ record OrderToPlace(
             null,
             null,
             recorded == null || recorded.sale.saysNothing() ? null : recorded.sale)
-        .withCurrentRules();
+        .withCurrentRules()
+        .with(prepared.courierFee());
   }
 
   private OfferClaims claims(OrderQuery.PreparedOrder prepared) {

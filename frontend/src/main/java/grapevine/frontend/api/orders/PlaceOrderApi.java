@@ -205,15 +205,18 @@ public record PlaceOrderApi(
 
   private CompletableFuture<Reply> write(
       ApiCallContext call, OrderToPlace placement, OrderQuery.PreparedOrder prepared) {
-    return screening.beforePlacing(
-        call,
-        placement,
-        prepared,
-        () -> placement.choices(prepared, calls.isPlayground()),
-        screened ->
-            prepared.mustBeForced()
-                ? force(call, screened, prepared)
-                : update(call, screened, prepared));
+    return StaffVoucherCheck.require(call, placement, prepared)
+        .thenCompose(
+            allowed ->
+                screening.beforePlacing(
+                    call,
+                    placement,
+                    prepared,
+                    () -> placement.choices(prepared, calls.isPlayground()),
+                    screened ->
+                        prepared.mustBeForced()
+                            ? force(call, screened, prepared)
+                            : update(call, screened, prepared)));
   }
 
   /**

@@ -1,5 +1,7 @@
 package grapevine.frontend.api.takings;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.ForcedCall;
@@ -40,9 +42,18 @@ public record MarketplaceTermsApi(ClusterEndpointWrapper calls, OperatorPermissi
             calls.firstRepeatableWrite(call -> set(call, PathIds.restaurant(call.request()))));
   }
 
-  record Body(String from, @Nullable MarketplaceTerms terms) {
+  /**
+   * @param deleteLater true to delete the terms that begin after these
+   * @param confirmation as in {@link RepricingCheck#require}
+   */
+  record Body(
+      String from,
+      @Nullable MarketplaceTerms terms,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean deleteLater,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String confirmation) {
     Body {
       Bounds.required("from", from, Bounds.ID_CHARS);
+      Bounds.optional("confirmation", confirmation, Bounds.ID_CHARS);
     }
   }
 
@@ -71,12 +82,14 @@ public record MarketplaceTermsApi(ClusterEndpointWrapper calls, OperatorPermissi
             ? CompletableFuture.completedFuture(null)
             : call.ask(new RestaurantQuery.GetRestaurant(restaurantId, call.nowMillis()));
     return found
+        .thenCompose(exists -> call.ask(new GetMarketplaceTerms(restaurantId)))
+        .thenApply(seen -> update(call, restaurantId, period, body, seen.answer()))
         .thenCompose(
-            exists ->
-                call.force(
-                    call.callId(),
-                    call.requestHash(body),
-                    new SetMarketplaceTerms(restaurantId, period)))
+            set ->
+                new RepricingCheck(call, new TakingsApi(calls), set)
+                    .require(body.confirmation())
+                    .thenCompose(
+                        confirmed -> call.force(call.callId(), call.requestHash(body), set)))
         .thenCompose(
             ruled -> {
               if (ruled.result() instanceof ForcedResult.Superseded) {
@@ -88,6 +101,20 @@ public record MarketplaceTermsApi(ClusterEndpointWrapper calls, OperatorPermissi
               return call.readBack(new GetMarketplaceTerms(restaurantId));
             })
         .thenApply(seen -> shown(call, seen.answer()));
+  }
+
+  /** Until an upgrade is finished, terms can be set as long as there are no later ones to keep. */
+  private static SetMarketplaceTerms update(
+      ApiCallContext call,
+      @Nullable String restaurantId,
+      TermsSchedule.Period period,
+      Body body,
+      GetMarketplaceTerms.FoundMarketplaceTerms found) {
+    TermsSchedule schedule = restaurantId == null ? found.defaults() : found.own();
+    boolean keepsLater =
+        !Boolean.TRUE.equals(body.deleteLater())
+            && (call.level() >= FeatureLevel.CONFIRMED_TERMS || schedule.hasPeriodAfter(period));
+    return new SetMarketplaceTerms(restaurantId, period, keepsLater ? true : null);
   }
 
   private static LocalDate firstDay(ApiCallContext call, Body body) {
@@ -108,8 +135,12 @@ public record MarketplaceTermsApi(ClusterEndpointWrapper calls, OperatorPermissi
   }
 
   private static Reply shown(ApiCallContext call, GetMarketplaceTerms.FoundMarketplaceTerms found) {
+    MarketplaceTerms unset =
+        call.level() < FeatureLevel.COURIER_PAY ? MarketplaceTerms.NONE : MarketplaceTerms.DEFAULT;
     return call.withCurrency(
         new Shown(
-            found.on(call.today().date()), found.defaults().periods(), found.own().periods()));
+            found.on(call.today().date(), unset),
+            found.defaults().periods(),
+            found.own().periods()));
   }
 }

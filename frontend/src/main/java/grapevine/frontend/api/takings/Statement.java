@@ -7,6 +7,7 @@ import grapevine.ordering.takings.Shares;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -26,10 +27,17 @@ record Statement(
     List<Courier> couriers) {
   /**
    * @param cashPence what the courier has collected for the month's orders, and not handed in
+   * @param restaurantIds those whose statements have the courier's deliveries
    */
-  record Courier(@JsonUnwrapped MarketplaceTakings.Courier totals, long cashPence) {
+  record Courier(
+      @JsonUnwrapped MarketplaceTakings.Courier totals,
+      long cashPence,
+      List<String> restaurantIds) {
+
     private Courier plus(Courier other) {
-      return new Courier(totals.plus(other.totals), cashPence + other.cashPence);
+      List<String> both =
+          Stream.concat(restaurantIds.stream(), other.restaurantIds.stream()).toList();
+      return new Courier(totals.plus(other.totals), cashPence + other.cashPence, both);
     }
   }
 
@@ -44,6 +52,6 @@ record Statement(
 
   /** False if nothing was sold or refunded. */
   boolean hasAmounts() {
-    return !shares.equals(Shares.ZERO) || !couriers.isEmpty() || lateOrders > 0;
+    return shares.hasAmounts() || !couriers.isEmpty() || lateOrders > 0;
   }
 }

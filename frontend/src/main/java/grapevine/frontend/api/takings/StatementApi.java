@@ -2,7 +2,6 @@ package grapevine.frontend.api.takings;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import grapevine.frontend.api.ApiCallContext;
-import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.OperatorPermissions;
 import grapevine.frontend.api.Paging;
@@ -11,13 +10,9 @@ import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.accounts.Permission;
-import grapevine.ordering.accounts.Role;
 import grapevine.ordering.restaurants.RestaurantQuery;
-import grapevine.ordering.takings.LedgerQuery;
 import grapevine.ordering.takings.MarketplaceTakings;
 import grapevine.ordering.takings.Shares;
-import java.time.LocalDate;
-import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record StatementApi(ClusterEndpointWrapper calls, OperatorPermissions operators) {
   /** A page has whole days, and ends with the day that brings it to this many orders. */
-  private static final int PAGE_ORDERS = 50;
+  static final int PAGE_ORDERS = 50;
 
   private static final int FILE_ORDERS_MAX = 50_000;
 
@@ -42,6 +37,7 @@ public record StatementApi(ClusterEndpointWrapper calls, OperatorPermissions ope
         .bind("getStatement", calls.endpoint(this::one))
         .bind("listStatementOrders", calls.endpoint(this::orders), "line", "cursor")
         .bind("exportStatementOrders", calls.endpoint(this::exportOrders), "decimalComma");
+    new CourierPayApi(calls, operators).addTo(router);
   }
 
   /** The lines of a statement, each with the test whether an order is in it. */
@@ -52,6 +48,7 @@ public record StatementApi(ClusterEndpointWrapper calls, OperatorPermissions ope
     VOUCHERS,
     DELIVERY_FEES,
     TIPS,
+    REFUNDS,
     LATE;
 
     boolean has(MarketplaceTakings.OrderRow order) {
@@ -63,6 +60,7 @@ public record StatementApi(ClusterEndpointWrapper calls, OperatorPermissions ope
         case VOUCHERS -> shares.vouchers().basisPence() != 0;
         case DELIVERY_FEES -> shares.deliveries() != 0 || shares.deliveryFees().basisPence() != 0;
         case TIPS -> shares.tips().basisPence() != 0;
+        case REFUNDS -> shares.refunds() != null && shares.refunds().pence() != 0;
         case LATE -> order.late();
       };
     }
@@ -83,18 +81,15 @@ public record StatementApi(ClusterEndpointWrapper calls, OperatorPermissions ope
 
   private record Shown(String month, boolean over, @JsonUnwrapped Statement statement) {}
 
-  private record Orders(List<MarketplaceTakings.OrderRow> items, @Nullable String nextCursor) {}
-
   private CompletableFuture<Reply> list(ApiCallContext call) {
-    String courierId =
-        operators.isOperator(call)
-            ? null
-            : CallerPermissions.require(
-                call, Role.COURIER, "Only operators and couriers can do this.");
-    if (courierId != null) {
-      // A courier's row needs the books of every restaurant.
-      CallerPermissions.requireApprovedCourier(call);
-    }
+    return CourierPayApi.courierOrOperator(call, operators)
+        .thenCompose(courier -> list(call, courier.orElse(null)));
+  }
+
+  /**
+   * @param courierId null for an operator
+   */
+  private CompletableFuture<Reply> list(ApiCallContext call, @Nullable String courierId) {
     StatementReader reader = reader(call, 0);
     String cursor = Paging.cursor(call.request().parameters());
     return reader
@@ -148,7 +143,13 @@ public record StatementApi(ClusterEndpointWrapper calls, OperatorPermissions ope
     int day = parameters.number("cursor", 1, 1, reader.month().lengthOfMonth());
     return allowed(call, restaurantId)
         .thenCompose(
-            ready -> orders(call, reader.month().atDay(day), line, PAGE_ORDERS, new ArrayList<>()))
+            ready ->
+                reader.orders(
+                    restaurantId,
+                    reader.month().atDay(day),
+                    it -> line == null || line.has(it),
+                    PAGE_ORDERS,
+                    new ArrayList<>()))
         .thenApply(call::withCurrency);
   }
 
@@ -158,39 +159,19 @@ public record StatementApi(ClusterEndpointWrapper calls, OperatorPermissions ope
     return allowed(call, PathIds.restaurant(call.request()))
         .thenCompose(
             ready ->
-                orders(call, reader.month().atDay(1), null, FILE_ORDERS_MAX, new ArrayList<>()))
+                reader.orders(
+                    PathIds.restaurant(call.request()),
+                    reader.month().atDay(1),
+                    any -> true,
+                    FILE_ORDERS_MAX,
+                    new ArrayList<>()))
         .thenApply(
             all -> {
-              if (all.nextCursor != null) {
+              if (all.nextCursor() != null) {
                 throw QueryParameters.refusal(
                     "This month has too many orders for one file. Read the statement's orders page by page.");
               }
-              return TakingsApi.csv("statement", reader.days(), csv.orders(all.items));
-            });
-  }
-
-  /** Reads day after day, until there are enough orders or the month ends. */
-  private static CompletableFuture<Orders> orders(
-      ApiCallContext call,
-      LocalDate day,
-      @Nullable Line line,
-      int enough,
-      List<MarketplaceTakings.OrderRow> found) {
-    return ReportSteps.ask(
-            call,
-            new LedgerQuery.ListOrderShares(PathIds.restaurant(call.request()), day.toString()))
-        .thenCompose(
-            seen -> {
-              seen.answer().items().stream()
-                  .filter(it -> line == null || line.has(it))
-                  .forEach(found::add);
-              LocalDate next = day.plusDays(1);
-              if (next.getDayOfMonth() == 1 || found.size() >= enough) {
-                String cursor =
-                    next.getDayOfMonth() == 1 ? null : String.valueOf(next.getDayOfMonth());
-                return CompletableFuture.completedFuture(new Orders(found, cursor));
-              }
-              return orders(call, next, line, enough, found);
+              return TakingsApi.csv("statement", reader.days(), csv.orders(all.items()));
             });
   }
 
@@ -202,11 +183,7 @@ public record StatementApi(ClusterEndpointWrapper calls, OperatorPermissions ope
    * @param capture which part of the path is the month
    */
   private StatementReader reader(ApiCallContext call, int capture) {
-    String month = call.request().capture(capture);
-    if (!month.matches("2[0-9]{3}-(0[1-9]|1[0-2])")) {
-      throw QueryParameters.refusal("Write the month like 2027-01.");
-    }
-    return new StatementReader(call, new TakingsApi(calls), YearMonth.parse(month));
+    return StatementReader.ofPath(call, calls, capture);
   }
 
   private static StatementCsv csv(StatementReader reader) {

@@ -33,9 +33,15 @@ record StatementCsv(CsvCells format, CsvDialect dialect, YearMonth month) {
           "Restaurant owes ({symbol})",
           "Of that for couriers ({symbol})");
 
+  private static final String REFUNDS = "Refunds ({symbol})";
+  private static final String REFUNDS_IN_PERSON = "Of that in person ({symbol})";
+
   byte[] restaurants(List<Statement> statements) {
     CsvFileWriter file =
-        file(List.of("Month", "Restaurant", "Restaurant id"), SHARES, List.of("Late orders"));
+        file(
+            List.of("Month", "Restaurant", "Restaurant id"),
+            SHARES,
+            List.of("Late orders", REFUNDS, REFUNDS_IN_PERSON));
     for (Statement it :
         statements.stream().sorted(Comparator.comparing(Statement::name)).toList()) {
       file.add(
@@ -48,7 +54,11 @@ record StatementCsv(CsvCells format, CsvDialect dialect, YearMonth month) {
   }
 
   byte[] orders(List<MarketplaceTakings.OrderRow> orders) {
-    CsvFileWriter file = file(List.of("Day", "Order", "Order id"), SHARES, List.of("Late"));
+    CsvFileWriter file =
+        file(
+            List.of("Day", "Order", "Order id"),
+            SHARES,
+            List.of("Late", REFUNDS, REFUNDS_IN_PERSON));
     for (MarketplaceTakings.OrderRow it : orders) {
       file.add(
           row(List.of(it.day(), it.number(), it.orderId()), it.shares(), it.late() ? "Yes" : ""));
@@ -99,6 +109,9 @@ record StatementCsv(CsvCells format, CsvDialect dialect, YearMonth month) {
             shares.couriersPence())
         .forEach(pence -> cells.add(format.amount(pence)));
     cells.add(last);
+    Shares.Refunds refunds = shares.refunds();
+    cells.add(refunds == null ? "" : format.amount(refunds.pence()));
+    cells.add(refunds == null ? "" : format.amount(refunds.inPersonPence()));
     return cells;
   }
 }

@@ -1,17 +1,23 @@
 package grapevine.frontend.api.takings;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
+import grapevine.frontend.api.ClusterEndpointWrapper;
+import grapevine.frontend.http.QueryParameters;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.marketplace.GetMarketplaceTerms;
+import grapevine.ordering.marketplace.MarketplaceTerms;
 import grapevine.ordering.office.OfficeQuery;
 import grapevine.ordering.takings.LedgerQuery;
 import grapevine.ordering.takings.MarketplaceTakings;
+import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +35,20 @@ record StatementReader(ApiCallContext call, TakingsApi takings, YearMonth month)
    * @param nextCursor null after the last restaurant
    */
   record Page(List<Statement> statements, int looked, @Nullable String nextCursor) {}
+
+  /**
+   * @param nextCursor the day of the month to go on with; null after the last day
+   */
+  record Orders(List<MarketplaceTakings.OrderRow> items, @Nullable String nextCursor) {}
+
+  /** For the month that is in this part of the request's path. */
+  static StatementReader ofPath(ApiCallContext call, ClusterEndpointWrapper calls, int capture) {
+    String month = call.request().capture(capture);
+    if (!month.matches("2[0-9]{3}-(0[1-9]|1[0-2])")) {
+      throw QueryParameters.refusal("Write the month like 2027-01.");
+    }
+    return new StatementReader(call, new TakingsApi(calls), YearMonth.parse(month));
+  }
 
   TakingsApi.Days days() {
     return new TakingsApi.Days(
@@ -102,11 +122,43 @@ record StatementReader(ApiCallContext call, TakingsApi takings, YearMonth month)
                 new Statement(
                     restaurantId,
                     name,
-                    terms.answer().between(month.atDay(1), month.atEndOfMonth()),
+                    terms.answer().between(month.atDay(1), month.atEndOfMonth(), unsetTerms(sums)),
                     sums.shares(),
                     sums.lateOrders(),
                     sums.lateBalancePence(),
                     couriers));
+  }
+
+  /** A month from before couriers were promised their pay must not say that they got it. */
+  private MarketplaceTerms unsetTerms(MarketplaceTakings sums) {
+    boolean promisesPay =
+        sums.promisedPay() != null || (!isOver() && call.level() >= FeatureLevel.COURIER_PAY);
+    return promisesPay ? MarketplaceTerms.DEFAULT : MarketplaceTerms.NONE;
+  }
+
+  /**
+   * Reads day after day, until there are enough orders or the month ends.
+   *
+   * @param found what earlier days have given
+   */
+  CompletableFuture<Orders> orders(
+      String restaurantId,
+      LocalDate day,
+      Predicate<MarketplaceTakings.OrderRow> isWanted,
+      int enough,
+      List<MarketplaceTakings.OrderRow> found) {
+    return ReportSteps.ask(call, new LedgerQuery.ListOrderShares(restaurantId, day.toString()))
+        .thenCompose(
+            seen -> {
+              seen.answer().items().stream().filter(isWanted).forEach(found::add);
+              LocalDate next = day.plusDays(1);
+              if (next.getDayOfMonth() == 1 || found.size() >= enough) {
+                String cursor =
+                    next.getDayOfMonth() == 1 ? null : String.valueOf(next.getDayOfMonth());
+                return CompletableFuture.completedFuture(new Orders(found, cursor));
+              }
+              return orders(restaurantId, next, isWanted, enough, found);
+            });
   }
 
   private CompletableFuture<List<Statement.Courier>> couriers(
@@ -115,7 +167,10 @@ record StatementReader(ApiCallContext call, TakingsApi takings, YearMonth month)
         .thenApply(
             debts ->
                 sums.couriers().stream()
-                    .map(it -> new Statement.Courier(it, cashPence(debts, it.id())))
+                    .map(
+                        it ->
+                            new Statement.Courier(
+                                it, cashPence(debts, it.id()), List.of(restaurantId)))
                     .toList());
   }
 

@@ -144,7 +144,11 @@ class TelephoneOrderTest {
 
   @Test
   void a_vouchers_limit_for_each_customer_counts_callers_by_their_number() {
-    shop.issueVoucher("ONCE", 100, 10, 1);
+    Shop.done(
+        shop.post(
+            "/v1/restaurants/" + shop.id() + "/vouchers",
+            "{\"code\":\"ONCE\",\"discountPence\":100,\"limit\":10,\"limitPerCustomer\":1}",
+            shop.owner()));
     ObjectNode order = call("COLLECTION").put("voucher", "once");
     assertThat(enter(order).text("status")).isEqualTo("ACCEPTED");
     order.withObject("/deliverTo").put("phone", "+44 7700 900123");

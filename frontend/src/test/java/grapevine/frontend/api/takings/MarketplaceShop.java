@@ -4,12 +4,16 @@ import static grapevine.frontend.fake.Shop.done;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.frontend.fake.HttpAnswer;
+import grapevine.frontend.fake.OnlinePayments;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Shop;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +47,25 @@ final class MarketplaceShop {
     shop.put("/terms", "{'minimumOrderPence':0,'bands':[{'minimumAmountPence':0,'feePence':249}]}");
   }
 
+  /** The site must have online payments switched on. */
+  void takeOnlinePayments() {
+    done(Person.withCredential(frontEnd).put(path() + "/stripe-account", "{'account':'acct_oak'}"));
+    shop.put("/payments", "{'methods':['CASH','CARD_AT_DOOR','ONLINE']}");
+  }
+
+  /** Returns the id of an order that is ready. It is charged if the basket is paid online. */
+  String ready(String customer, ObjectNode basket, OnlinePayments payments) {
+    String id = done(shop.order(customer, basket)).path("id").asText();
+    if (basket.path("paymentMethod").asText().equals("ONLINE")) {
+      payments.run();
+      payments.provider().pay(payments.statement(id).checkoutId());
+      payments.ask(id);
+    }
+    shop.work(id, "accept", "prepare", "ready");
+    payments.run();
+    return id;
+  }
+
   String path() {
     return "/v1/restaurants/" + shop.id();
   }
@@ -54,6 +77,19 @@ final class MarketplaceShop {
 
   JsonNode statement(String month) {
     return done(owner().get(path() + "/statements/" + month));
+  }
+
+  List<JsonNode> statementOrders(String month) {
+    String path = path() + "/statements/" + month + "/orders";
+    List<JsonNode> all = new ArrayList<>();
+    for (String query = ""; ; ) {
+      JsonNode page = done(Person.withCredential(frontEnd).get(path + query));
+      page.path("items").forEach(all::add);
+      if (page.path("nextCursor").isNull()) {
+        return all;
+      }
+      query = "?cursor=" + page.path("nextCursor").asText();
+    }
   }
 
   void hire(String driver) {
@@ -95,12 +131,21 @@ final class MarketplaceShop {
   }
 
   JsonNode sendLateSale(Duration age, int discountPence) {
+    return done(sendLateSale(age, "", discountPence));
+  }
+
+  /** The same a moment ago, with a voucher's code. */
+  HttpAnswer sendLateSale(String voucher, int discountPence) {
+    return sendLateSale(Duration.ofMinutes(1), "'voucher':'%s',".formatted(voucher), discountPence);
+  }
+
+  private HttpAnswer sendLateSale(Duration age, String fields, int discountPence) {
     String sale =
-        "{'counter':{'restaurantId':'%s','paymentMethod':'CASH','handedOver':true,'lines':[{'itemId':'%s','quantity':1}]},'at':'%s',"
+        "{'counter':{%s'restaurantId':'%s','paymentMethod':'CASH','handedOver':true,'lines':[{'itemId':'%s','quantity':1}]},'at':'%s',"
             + "'charged':{'lines':[{'name':'Pie','choices':[],'unitPricePence':%d}],"
             + "'discountPence':%d,'deliveryFeePence':0,'serviceFeePence':0,'cashStepPence':1}}";
     String at = Rfc3339.ofMillis(frontEnd.nowMillis() - age.toMillis());
-    return done(
-        owner().post("/v1/device-orders", sale.formatted(shop.id(), pie, at, PIE, discountPence)));
+    return owner()
+        .post("/v1/device-orders", sale.formatted(fields, shop.id(), pie, at, PIE, discountPence));
   }
 }

@@ -94,7 +94,7 @@ class SeededMonthsTest {
 
     /** Adds to the month what has changed since the last call. */
     void book(String month) {
-      long stands = food + service + fee + tip > 0 ? 1 : 0;
+      long stands = food > 0 ? 1 : 0;
       long isPublic = courier == null ? 0 : 1;
       long toOperator = terms.isOperators ? 1 : 0;
       long toCourier = terms.deliveryTo.equals("COURIER") ? isPublic * (fee + tip) : 0;
@@ -116,7 +116,7 @@ class SeededMonthsTest {
         now.put(at.shop.id() + " " + FIELDS.get(i), amounts[i]);
       }
       now.put(courier + " owedPence", toCourier);
-      now.put(courier + " tipPence", isPublic * tip);
+      now.put(courier + " tipPence", terms.deliveryTo.equals("COURIER") ? isPublic * tip : 0);
       now.forEach(
           (key, pence) ->
               expected.merge(month + " " + key, pence - booked.getOrDefault(key, 0L), Long::sum));
@@ -132,11 +132,13 @@ class SeededMonthsTest {
     for (day = 0; day < DAYS; day++) {
       frontEnd.setClock(FIRST_MILLIS + day * DAY_MILLIS);
       refundsByDay.getOrDefault(day, List.of()).forEach(Runnable::run);
+      if (today().equals("2027-02-01")) {
+        setTerms("/v1", FEBRUARY.json("2027-02-01"));
+      }
       for (MarketplaceShop at : shops) {
         sell(at, random);
       }
       if (today().equals("2027-02-01")) {
-        setTerms("/v1", FEBRUARY.json("2027-02-01"));
         sendSaleOfJanuary();
       }
     }
@@ -219,7 +221,8 @@ class SeededMonthsTest {
       sold.food -= MarketplaceShop.SALAD;
     } else {
       count("whole refund");
-      sold.food = sold.service = sold.fee = sold.tip = 0;
+      // The courier keeps fee and tip.
+      sold.food = sold.service = 0;
     }
     JsonNode refunded =
         done(sold.at.owner().post(path + "/refunds", "{'reason':'Cold'" + fields + "}"));
@@ -260,7 +263,8 @@ class SeededMonthsTest {
     for (JsonNode statement : all.path("restaurants")) {
       String id = statement.path("restaurantId").asText();
       JsonNode shares = statement.path("shares");
-      List<JsonNode> orders = ordersOf(id, month);
+      List<JsonNode> orders =
+          shops.get(id.equals(shops.get(0).shop.id()) ? 0 : 1).statementOrders(month);
       for (String field : FIELDS) {
         long pence = shares.at("/" + field).asLong();
         assertThat(pence)
@@ -294,19 +298,6 @@ class SeededMonthsTest {
       couriersPence -= courier.path("owedPence").asLong();
     }
     assertThat(couriersPence).isZero();
-  }
-
-  private List<JsonNode> ordersOf(String restaurantId, String month) {
-    String path = "/v1/restaurants/" + restaurantId + "/statements/" + month + "/orders";
-    List<JsonNode> all = new ArrayList<>();
-    for (String query = ""; ; ) {
-      JsonNode page = done(Person.withCredential(frontEnd).get(path + query));
-      page.path("items").forEach(all::add);
-      if (page.path("nextCursor").isNull()) {
-        return all;
-      }
-      query = "?cursor=" + page.path("nextCursor").asText();
-    }
   }
 
   private void setTerms(String path, String json) {

@@ -38,13 +38,13 @@ class StatementApiTest {
   }
 
   @Test
-  void without_terms_the_restaurant_keeps_everything() {
+  void without_terms_the_courier_gets_the_fee_and_the_restaurant_keeps_the_rest() {
     long totalPence = deliver("cat").path("totalPence").asLong();
 
     JsonNode shares = oak.statement("2027-01").path("shares");
-
-    assertThat(shares.path("restaurantPence").asLong()).isEqualTo(totalPence);
-    assertThat(shares.path("balancePence").asLong(-1)).isZero();
+    assertThat(shares.path("restaurantPence").asLong())
+        .isEqualTo(totalPence - MarketplaceShop.DELIVERY);
+    assertThat(shares.path("couriersPence").asInt()).isEqualTo(MarketplaceShop.DELIVERY);
     assertThat(shares.at("/deliveryFees/basisPence").asInt()).isEqualTo(MarketplaceShop.DELIVERY);
     assertThat(oak.shop.get("/takings").has("marketplace")).isFalse();
   }
@@ -69,17 +69,49 @@ class StatementApiTest {
   void own_terms_replace_the_default_ones_until_they_are_ended_and_the_audit_log_has_both() {
     deliver("cat");
     goTo("2027-01-31T18:00");
-    done(setTerms("/v1", "2027-01-01", 1000));
+    confirm("/v1", TERMS.formatted("2027-01-01", 1000));
     assertThat(commission()).isEqualTo(124);
 
-    done(setTerms(oak.path(), "2027-01-15", 2000));
+    confirm(oak.path(), TERMS.formatted("2027-01-15", 2000));
     assertThat(commission()).isEqualTo(247);
     assertThat(oak.statement("2027-01").path("terms").findValuesAsText("from"))
         .containsExactly("2027-01-01", "2027-01-15");
 
-    done(operator().put(oak.path() + "/marketplace-terms", "{'from':'2027-01-10'}"));
+    confirm(oak.path(), "{'from':'2027-01-10','deleteLater':true}");
     assertThat(commission()).isEqualTo(124);
     assertThat(done(operator().get("/v1/record?kind=TERMS_SET")).path("items")).hasSize(3);
+  }
+
+  @Test
+  void new_terms_reprice_sold_orders_only_by_the_amounts_that_the_operator_has_confirmed() {
+    done(setTerms("/v1", "2027-01-01", 1000));
+    String first = deliver("cat").path("id").asText();
+    deliver("cat");
+    goTo("2027-01-31T18:00");
+    String terms = TERMS.formatted("2027-01-01", 2000);
+
+    JsonNode asked = putTerms(oak.path(), terms).json().path("repricing");
+    assertThat(asked.path("orders").asInt()).isEqualTo(2);
+    assertThat(asked.path("balancePence").asInt()).isEqualTo(2 * (247 - 124));
+    assertThat(commission()).isEqualTo(2 * 124);
+
+    done(oak.owner().post("/v1/orders/" + first + "/refunds", "{'reason':'Cold'}"));
+    HttpAnswer again = putTerms(oak.path(), confirming(terms, asked));
+    assertThat(again.text("code")).isEqualTo("REPRICING_UNCONFIRMED");
+    assertThat(again.json().at("/repricing/balancePence").asInt()).isEqualTo(247 - 124);
+
+    // Today's orders do not make the question outdated, or a busy site could never answer it.
+    deliver("cat");
+    done(putTerms(oak.path(), confirming(terms, again.json().path("repricing"))));
+    assertThat(commission()).isEqualTo(2 * 247);
+  }
+
+  @Test
+  void new_terms_keep_those_that_were_entered_ahead() {
+    done(setTerms("/v1", "2027-03-01", 2000));
+
+    assertThat(done(setTerms("/v1", "2027-02-01", 1000)).path("defaults").findValuesAsText("from"))
+        .containsExactly("2027-02-01", "2027-03-01");
   }
 
   @Test
@@ -245,8 +277,21 @@ class StatementApiTest {
     return oak.statement("2027-01").at("/shares/commission/owedPence").asInt();
   }
 
+  private void confirm(String path, String terms) {
+    done(putTerms(path, confirming(terms, putTerms(path, terms).json().required("repricing"))));
+  }
+
+  private static String confirming(String terms, JsonNode asked) {
+    return "{'confirmation':'%s',%s"
+        .formatted(asked.path("confirmation").asText(), terms.substring(1));
+  }
+
+  private HttpAnswer putTerms(String path, String terms) {
+    return operator().put(path + "/marketplace-terms", terms);
+  }
+
   private HttpAnswer setTerms(String path, String from, int basisPoints) {
-    return operator().put(path + "/marketplace-terms", TERMS.formatted(from, basisPoints));
+    return putTerms(path, TERMS.formatted(from, basisPoints));
   }
 
   private Person operator() {

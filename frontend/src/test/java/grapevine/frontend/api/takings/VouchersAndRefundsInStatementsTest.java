@@ -1,0 +1,166 @@
+package grapevine.frontend.api.takings;
+
+import static grapevine.frontend.fake.Shop.done;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.frontend.fake.HttpAnswer;
+import grapevine.frontend.fake.OnlinePayments;
+import grapevine.frontend.fake.Person;
+import grapevine.frontend.fake.RunningFrontEnd;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.accounts.Role;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The operator takes 10 % and 0.20 for each order, and pays for its own vouchers. */
+@NullMarked
+class VouchersAndRefundsInStatementsTest {
+  private static final int PIE = MarketplaceShop.PIE;
+
+  @RegisterExtension final RunningFrontEnd frontEnd = new RunningFrontEnd();
+
+  private OnlinePayments payments;
+  private MarketplaceShop oak;
+
+  @BeforeEach
+  void open() {
+    payments = new OnlinePayments(frontEnd);
+    frontEnd.cluster().reportAllChanges();
+    frontEnd.setClock(Rfc3339.toMillis("2027-01-30T18:00:00Z"));
+    oak = new MarketplaceShop(frontEnd, false);
+    oak.takeOnlinePayments();
+    oak.shop.issueVoucher("SORRY", 2000, 9, 9);
+    done(
+        Person.withCredential(frontEnd)
+            .put(
+                "/v1/marketplace-terms",
+                "{'from':'2027-01-01','terms':{'commissionBasisPoints':1000,'perOrderPence':20,'serviceFeeTo':'OPERATOR','deliveryTo':'COURIER','vouchersPaidBy':'OPERATOR'}}"));
+  }
+
+  @Test
+  void a_restaurant_pays_for_its_own_vouchers() {
+    done(
+        oak.owner()
+            .post(oak.path() + "/vouchers", "{'code':'OURS','discountPence':5000,'limit':9}"));
+    oak.handOver(
+        oak.accept("ann", oak.shop.basket(oak.pie).put("voucher", "OURS")).path("id").asText(),
+        null);
+    done(enter("counter", "OURS", "'paymentMethod':'CASH','handedOver':true"));
+
+    assertThat(shares("/vouchers/basisPence", "/balancePence")).containsExactly(0, 2 * 20);
+  }
+
+  @Test
+  void staff_cannot_redeem_the_operators_voucher_in_any_way() {
+    String to =
+        "'service':'COLLECTION','deliverTo':{'name':'Ann','line1':'1 North Road','phone':'07700 900123'}";
+    List<HttpAnswer> entered =
+        List.of(
+            enter("counter", "SORRY", "'paymentMethod':'CASH'"), enter("telephone", "SORRY", to));
+    HttpAnswer online = oak.owner().post("/v1/orders", order("SORRY", to));
+
+    assertThat(entered)
+        .map(it -> it.json().at("/issues/0/detail").asText())
+        .allMatch(it -> it.contains("staff cannot redeem it"));
+    assertThat(online.text("detail")).startsWith("You work at this restaurant");
+  }
+
+  @Test
+  void on_a_site_for_one_restaurant_staff_redeem_every_voucher() {
+    done(Person.withCredential(frontEnd).put("/v1/settings", "{'business':'ONE_RESTAURANT'}"));
+
+    assertThat(
+            done(enter("counter", "SORRY", "'paymentMethod':'CASH'")).path("discountPence").asInt())
+        .isEqualTo(PIE);
+  }
+
+  @Test
+  void a_voucher_that_has_paid_all_the_food_stays_when_the_fees_are_refunded() {
+    String id = delivered(basket("CASH").put("voucher", "SORRY"));
+    refund(id, "");
+
+    assertThat(shares("/vouchers/owedPence", "/orders")).containsExactly(-PIE, 1);
+  }
+
+  @Test
+  void a_voucher_that_the_customer_gets_back_leaves_the_statement() {
+    oak.shop.issueVoucher("HELLO", 300, 1, 1);
+    String id = delivered(basket("CASH").put("voucher", "HELLO"));
+    assertThat(shares("/vouchers/owedPence")).containsExactly(-300);
+
+    refund(id, ",'lines':[{'line':0,'quantity':1}]");
+
+    assertThat(shares("/vouchers/owedPence")).containsExactly(0);
+  }
+
+  @Test
+  void an_online_payment_that_is_refunded_in_cash_keeps_its_commission() {
+    String id = delivered(basket("ONLINE"));
+    List<Integer> before = shares("/balancePence", "/couriersPence", "/paidPence");
+
+    refund(id, ",'method':'CASH','pence':500");
+    assertThat(shares("/balancePence")).containsExactly(before.get(0));
+    refund(id, ",'method':'CASH'");
+
+    assertThat(shares("/balancePence", "/couriersPence", "/refunds/inPersonPence"))
+        .isEqualTo(before);
+    assertThat(oak.shop.get("/statements/2027-01/orders?line=REFUNDS").findValuesAsText("orderId"))
+        .containsExactly(id);
+  }
+
+  @Test
+  void a_refund_through_stripe_returns_its_commission_and_is_shown() throws IOException {
+    String id = delivered(basket("ONLINE"));
+    refund(id, ",'lines':[{'line':0,'quantity':1}]");
+
+    assertThat(shares("/commission/owedPence", "/refunds/pence", "/refunds/inPersonPence"))
+        .containsExactly(0, PIE, 0);
+    assertThat(oak.owner().rows(oak.path() + "/statements/2027-01/export").get(0))
+        .containsEntry("Refunds (£)", "12.35");
+  }
+
+  @Test
+  void cash_for_a_cancelled_online_payment_keeps_its_commission_too() {
+    String id = oak.ready("ann", basket("ONLINE"), payments);
+    oak.shop.work(id, "cancel");
+    refund(id, ",'method':'CASH'");
+
+    assertThat(shares("/commission/owedPence", "/paidPence")).containsExactly(124, 0);
+  }
+
+  private ObjectNode basket(String method) {
+    return oak.shop.basket(oak.pie).put("service", "DELIVERY").put("paymentMethod", method);
+  }
+
+  private String delivered(ObjectNode basket) {
+    String id = oak.ready("ann", basket, payments);
+    Person.account(frontEnd, "cat", Role.COURIER).work(id, "claim", "pick-up", "deliver");
+    return id;
+  }
+
+  private void refund(String id, String more) {
+    done(oak.owner().post("/v1/orders/" + id + "/refunds", "{'reason':'Cold'" + more + "}"));
+    payments.run();
+  }
+
+  private HttpAnswer enter(String channel, String voucher, String more) {
+    return oak.owner().post("/v1/" + channel + "-orders", order(voucher, more));
+  }
+
+  private String order(String voucher, String more) {
+    return "{'restaurantId':'%s','lines':[{'itemId':'%s','quantity':1}],'voucher':'%s',%s}"
+        .formatted(oak.shop.id(), oak.pie, voucher, more);
+  }
+
+  private List<Integer> shares(String... pointers) {
+    JsonNode shares = oak.statement("2027-01").path("shares");
+    return Stream.of(pointers).map(pointer -> shares.requiredAt(pointer).asInt()).toList();
+  }
+}

@@ -104,7 +104,13 @@ public final class OldPayments {
       Long before = item.isRefund() ? amounts.put(item.id(), item.pence()) : null;
       hasChanged |= before != null && before != item.pence();
     }
+    // Without the account rule, a refund after a switch to the door could lower the wrong amount.
+    boolean isSwitched =
+        !payment.hasAccountRule()
+            && payment.decidedFor() == Payment.AT_DOOR
+            && payment.takePence() > 0;
     return hasChanged
+        || (isSwitched && payment.refunds().stream().anyMatch(it -> !it.isAutomatic()))
         || !overlapsOf(payment).isEmpty()
         || payment.refunds().stream()
             .anyMatch(

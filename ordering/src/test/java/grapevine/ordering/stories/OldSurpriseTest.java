@@ -9,15 +9,18 @@ import grapevine.ordering.books.Entry;
 import grapevine.ordering.books.Settlement;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.PayAtDoor;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.payments.InMemoryPaymentProvider;
 import grapevine.ordering.payments.OrderPaymentIssues;
 import grapevine.ordering.payments.PaymentIssue;
+import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.Reconciler;
 import grapevine.ordering.payments.Reconciliation;
 import grapevine.ordering.payments.Refund;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -63,6 +66,18 @@ class OldSurpriseTest {
 
     assertThat(issues(replica)).isEmpty();
     assertThat(replica.stripePence()).isEqualTo(keptPence);
+  }
+
+  @Test
+  void an_order_of_level_11_with_a_refund_after_a_switch_to_the_door_gets_the_issue() {
+    StoryReplica replica = refunded(Rules.LEVEL_11);
+    replica.make(new PayAtDoor(ORDER, PaymentMethod.CASH, NOW));
+    replica.runOutbox();
+
+    replica.force(new RaiseFeatureLevel(FeatureLevel.KNOWN));
+    reconcile(replica);
+
+    assertThat(issues(replica)).contains(PaymentIssue.Kind.SURPRISE);
   }
 
   private static StoryReplica refunded(Rules rules) {

@@ -110,8 +110,10 @@ export function refundPanel(orderId, changed) {
       shown = refunds;
       const all = refundList(order, refund => [h('p', {class: 'small', 'data-refund-id': refund.id}), repaid(refund)]);
       fill(list, all && order.payment.takenPence > 0 && h('p', {}, t('Paid online: {{amount}}.', {amount: money(order.payment.takenPence)})), all);
-      const story = h('div', {}, caseWords({kind: 'SURPRISE'}).map(text => h('p', {}, text)));
-      fill(surprise, order.payment?.unsettled && (actsAsTablet() ? story : surprisePanel(orderId, story)));
+      const [what, advice] = caseWords({kind: 'SURPRISE'});
+      const story = h('div', {class: 'unsettled'}, h('p', {}, h('strong', {}, what)), h('p', {}, advice));
+      // The manager who has settled it keeps the confirmation, which has the focus.
+      order.payment?.unsettled ? fill(surprise, actsAsTablet() ? story : surprisePanel(orderId, story)) : surprise.querySelector('.unsettled')?.remove();
       (all || form.isOpen()) && loadNotes();
     }
     form.show(order);

@@ -31,10 +31,13 @@ function priceWords(offer, {soldPence}) {
 }
 
 /** @param {Choice} choice */
-function moneyWords({refundPence, duePence}) {
+const dueWords = ({duePence}) => duePence > 0 && t('The customer still has to pay {{amount}}.', {amount: money(duePence)});
+
+/** @param {Choice} choice */
+function moneyWords(choice) {
+  const {refundPence} = choice;
   const back = refundPence > 0 && t('Give {{amount}} back.', {amount: money(refundPence)});
-  const due = duePence > 0 && t('The customer still has to pay {{amount}}.', {amount: money(duePence)});
-  return [back, due].filter(Boolean).join(' ') || t('No more money moves.');
+  return [back, dueWords(choice)].filter(Boolean).join(' ') || t('No more money moves.');
 }
 
 /**
@@ -70,10 +73,10 @@ const confirm = (offer, choice) =>
  */
 export function surprisePanel(orderId, story, details = () => null) {
   const path = `/v1/orders/${encodeURIComponent(orderId)}/settlement`;
-  const facts = h('div');
+  const facts = h('div', {class: 'unsettled'});
   const said = h('div', {'aria-live': 'polite', tabindex: '-1'});
-  // A second tap after a lost answer repeats the request.
-  let key = newKey();
+  // The same choice after a lost answer repeats the request. Another choice is a new request.
+  let sent = {body: '', key: ''};
 
   /** @type {(offer: Offer, choice: Choice) => Promise<void>} */
   const settle = async (offer, choice) => {
@@ -81,14 +84,17 @@ export function surprisePanel(orderId, story, details = () => null) {
     if (!body) {
       return;
     }
+    if (sent.body !== JSON.stringify(body)) {
+      sent = {body: JSON.stringify(body), key: newKey()};
+    }
     try {
-      await post(path, body, {key});
+      await post(path, body, {key: sent.key});
       fill(facts);
-      fill(said, notice('good', h('p', {}, t('Settled.'), ' ', priceNow(choice)))).focus();
+      fill(said, notice('good', h('p', {}, t('Settled.'), ' ', priceNow(choice), ' ', dueWords(choice)))).focus();
     } catch (/** @type {any} */ problem) {
       fill(said, complaint(problem)).focus();
       if (problem.code === 'ORDER_CHANGED') {
-        key = newKey();
+        sent = {body: '', key: ''};
         await load();
       }
     }
@@ -118,7 +124,7 @@ export function surprisePanel(orderId, story, details = () => null) {
     ];
     const excessPence = offer.givenBackPence - offer.paidPence;
     const choices = offer.choices.map(choice =>
-      button(`${priceWords(offer, choice)} ${moneyWords(choice)}`, () => settle(offer, choice), {'data-do': 'settle'}),
+      button([priceWords(offer, choice), ' ', h('span', {}, moneyWords(choice))], () => settle(offer, choice), {'data-do': 'settle'}),
     );
     return [
       story,
@@ -137,7 +143,7 @@ export function surprisePanel(orderId, story, details = () => null) {
           ' ',
           t('Ring the customer and ask them to return the extra refund, or write it off.'),
         ),
-      h('p', {class: 'answers-below'}, choices),
+      h('p', {class: 'answers-below prices'}, choices),
       otherPrice(offer),
     ];
   };

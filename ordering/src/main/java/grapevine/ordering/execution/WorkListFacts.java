@@ -27,7 +27,7 @@ public final class WorkListFacts {
           Map.entry("comparison", Reconciliation.class),
           Map.entry("erasure", Erasure.class),
           Map.entry("money-cases", OrderPaymentIssues.class),
-          Map.entry(SurpriseAlert.KIND, SurpriseAlert.class),
+          Map.entry("surprise-alert", SurpriseAlert.class),
           Map.entry("webhook", Webhook.class));
 
   private WorkListFacts() {}

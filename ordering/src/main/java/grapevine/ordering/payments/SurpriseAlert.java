@@ -22,15 +22,13 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record SurpriseAlert(String orderId, long atMillis, boolean queued) implements WorkListFact {
-  public static final String KIND = "surprise-alert";
-
   private static final long OLD_ALERTS_APART_MILLIS = TimeUnit.DAYS.toMillis(1);
 
   /** A stored fact: when a restaurant was last alerted to a surprise in an old order's history. */
   record LastOldAlert(long atMillis) {}
 
   public static String key(String orderId) {
-    return ForcedStorageSchema.key(KIND, orderId);
+    return ForcedStorageSchema.key("surprise-alert", orderId);
   }
 
   /**

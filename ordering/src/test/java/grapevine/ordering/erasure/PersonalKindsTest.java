@@ -83,7 +83,7 @@ class PersonalKindsTest {
   private static final String OTHER_FACTS =
       """
       guest link owner owned staff claim told announced mail-stopped address-question mailed-link erasure erasure-turns
-      last-erasure comparison money-cases quarters stock stocktake shop-address address-of-shop
+      last-erasure comparison money-cases surprise-alert old-surprise-alert quarters stock stocktake shop-address address-of-shop
       erasure-emptied record retention voucher vouchers vouchers-of webhook webhooks
       delivered last-batch journal journal-day cash-moves cash-up marketplace-terms invitations tablet tablets
       dropped-email dropped-stripe-account

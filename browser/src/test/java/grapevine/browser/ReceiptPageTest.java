@@ -80,6 +80,33 @@ class ReceiptPageTest {
   }
 
   @Test
+  void the_owner_can_say_that_a_new_choice_follows_its_dish() {
+    OpenShop shop = OpenShop.inDurham(cluster.frontEnd(1), "Pie Stall", "Pia");
+    String extras =
+        "'options':[{'name':'Extras','min':0,'max':3,'choices':[{'id':'gravy','name':'Gravy','pricePence':50},{'id':'cola','name':'Cola','pricePence':120}%s]}]";
+    String pie =
+        shop.addDish(
+            "{'category':'Pies','name':'Pie','pricePence':600," + extras.formatted("") + "}");
+    shop.at(
+        "PUT",
+        "/vat",
+        "{'number':'GB123456789','address':'Here','rates':[{'of':'ALL_DISHES','percent':5},{'of':'OPTION','which':'%s','option':'cola','percent':20}]}"
+            .formatted(pie));
+    shop.at(
+        "PUT",
+        "/menu/items/" + pie,
+        "{" + extras.formatted(",{'name':'Peas','pricePence':80}") + "}");
+    Workers.logIn(browser, shop.home + "/kitchen", "Pia");
+
+    browser.visit(shop.home + "/kitchen#/vat/" + shop.id);
+    browser.awaitText("#vat-missing", "Off sale until you choose a VAT rate: Extras: Peas.");
+    browser.click("[data-option='Extras: Peas'] option[value='']", "#save-vat");
+    browser.awaitText("#vat-said", "Saved.");
+
+    assertThat(browser.count("#vat-missing")).isZero();
+  }
+
+  @Test
   void the_longest_order_prints_on_one_sheet_with_the_rates_that_the_owner_has_stated() {
     String home = cluster.frontEnd(1);
     Workers.owner(home, "Olga");

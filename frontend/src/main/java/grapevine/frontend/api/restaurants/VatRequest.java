@@ -177,7 +177,25 @@ record VatRequest(
                 Map.of("tax", Phrase.of(country.taxName())))
             ::in);
     requireRoom(vat, "/rates");
+    RestaurantEditErrors.unless(
+        !dropsRateLater(vat) || dropsRateLater(now),
+        "/rates",
+        "A dish cannot lose its rate on a later day. Choose 0% if it will not be taxed.");
     return vat;
+  }
+
+  /** Whether a planned change leaves a dish without a rate, while the shop still has rates. */
+  private static boolean dropsRateLater(Vat today) {
+    Vat before = today;
+    for (String day : today.changes().stream().map(Vat.Change::firstDay).distinct().toList()) {
+      Vat after = before.on(LocalDate.parse(day));
+      if (!after.percents().isEmpty()
+          && !after.percents().keySet().containsAll(before.percents().keySet())) {
+        return true;
+      }
+      before = after;
+    }
+    return false;
   }
 
   /**

@@ -16,6 +16,9 @@ import grapevine.ordering.restaurants.TaxedItem;
 import grapevine.ordering.restaurants.Vat;
 import java.time.DayOfWeek;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -147,6 +150,23 @@ class NewDishRatesTest {
 
     setRates("{'of':'ALL_DISHES'}");
     assertThat(onSale()).containsExactly("Pie", "Pasty", "Ale");
+  }
+
+  @Test
+  void a_dish_cannot_lose_its_rate_on_a_later_day() {
+    mixRates();
+    LocalDate later =
+        LocalDate.ofInstant(Instant.ofEpochMilli(frontEnd.nowMillis()), ZoneOffset.UTC).plusDays(9);
+    String body = "{'rates':[{'of':'DISH','which':'%s','firstDay':'%s'}]}".formatted(pie, later);
+
+    HttpAnswer answer =
+        frontEnd.put(
+            "/v1/restaurants/" + shop.id() + "/vat",
+            body.replace('\'', '"'),
+            "Authorization",
+            shop.owner());
+
+    assertThat(answer.text("detail")).contains("Choose 0%");
   }
 
   @Test

@@ -134,6 +134,7 @@ final class SampleQueries {
     all.add(new OrderQuery.GetOrder(order, OPERATOR));
     all.add(new MessageQuery.GetOrderRoles(order, OPERATOR));
     all.add(new DeliveryQuery.GetClaim(order));
+    Universe.ACCOUNTS.forEach(it -> all.add(new DeliveryQuery.GetCourierPay(order, it)));
     all.add(new OrderQuery.GetAdjustment(order));
     all.add(new OrderQuery.GetPaymentStage(order));
     AmendmentRequest more =
@@ -278,6 +279,7 @@ final class SampleQueries {
     all.add(new MessageQuery.FindUnread(viewer, messages));
     all.add(new DeliveryQuery.ListClaimed(account, LIMIT, null));
     all.add(new DeliveryQuery.ListDelivered(account, LIMIT, null));
+    all.add(new DeliveryQuery.GetCourierApproval(account));
     all.add(new AccountQuery.GetOwnedRestaurants(account));
     for (String other : Universe.ACCOUNTS) {
       all.add(new MessageQuery.ListConversation(account, other, LIMIT, null));

@@ -3,7 +3,7 @@
 
 import {refuse, saving} from '../restaurants/kitchen-form.js';
 import {amountInput, penceOf, withSymbol} from '../shared/amounts.js';
-import {get, put} from '../shared/api.js';
+import {get, put, REPORT_MILLIS} from '../shared/api.js';
 import {checkbox, confirmed, field, fill, h, select} from '../shared/dom.js';
 import {isAvailable} from '../shared/features.js';
 import {money} from '../shared/format.js';
@@ -60,7 +60,7 @@ export async function termsView({argument: id, leaving}) {
 /** @type {(path: string, period: object, key: string) => Promise<Api<'TermsSchedules'> | null>} Null if the operator declines. */
 async function saveOrAsk(path, period, key) {
   try {
-    return await put(path, period, {key});
+    return await put(path, period, {key, millis: REPORT_MILLIS});
   } catch (problem) {
     /** @type {Api<'Problem'>['repricing']} */
     const repricing = /** @type {{document?: Api<'Problem'>}} */ (problem).document?.repricing;

@@ -41,6 +41,12 @@ final class OrderShares {
   private long refundedPence;
   private long refundedInPersonPence;
 
+  /**
+   * What the books count as returned of the online payment, although Stripe has not returned it.
+   * Negative while Stripe has returned more than a manager has explained.
+   */
+  private long onlineWithheldPence;
+
   /** The most that was ever sold. */
   private long mostFoodPence;
 
@@ -92,18 +98,31 @@ final class OrderShares {
   private void post(Entry entry) {
     long foodBefore = foodPence + keptFoodPence;
     long serviceFeeBefore = serviceFeePence + keptServiceFeePence;
+    long withheldBefore = Math.max(0, onlineWithheldPence);
     postTransfers(entry);
     if (entry.kind() != EntryKind.CASH_ROUNDING) {
       postSales(entry);
     }
     mostFoodPence = Math.max(mostFoodPence, foodPence);
     mostServiceFeePence = Math.max(mostServiceFeePence, serviceFeePence);
-    long byHandPence = onlineReturnedByHand(entry);
-    if (byHandPence > -entry.sales().stream().mapToLong(Sale::grossPence).sum()) {
+    long withheldPence = Math.max(0, onlineWithheldPence);
+    // What is sold again is not shared twice, and neither is what Stripe has returned after all.
+    keptServiceFeePence =
+        Math.min(
+            withheldPence, Math.min(keptServiceFeePence, mostServiceFeePence - serviceFeePence));
+    keptFoodPence =
+        Math.min(
+            withheldPence - keptServiceFeePence,
+            Math.min(keptFoodPence, mostFoodPence - foodPence));
+    long morePence = withheldPence - withheldBefore;
+    if (morePence <= 0) {
+      return;
+    }
+    if (morePence > -entry.sales().stream().mapToLong(Sale::grossPence).sum()) {
       // It returns an overpayment, which an earlier entry has taken off the sale.
-      keepSharing(byHandPence, mostFoodPence, mostServiceFeePence);
-    } else if (byHandPence > 0) {
-      keepSharing(byHandPence, foodBefore, serviceFeeBefore);
+      keepSharing(morePence, mostFoodPence, mostServiceFeePence);
+    } else {
+      keepSharing(morePence, foodBefore, serviceFeeBefore);
     }
   }
 
@@ -112,26 +131,15 @@ final class OrderShares {
     for (Transfer transfer : entry.transfers()) {
       long pence = transfer.method() == ReportedPaymentMethod.UNPAID ? 0 : transfer.pence();
       paidPence += pence;
+      if (transfer.payment() == ReportedPaymentMethod.ONLINE
+          && transfer.method() != ReportedPaymentMethod.ONLINE) {
+        onlineWithheldPence -= transfer.settledPence();
+      }
       if (isRefund) {
         refundedPence -= pence;
         refundedInPersonPence -= transfer.method() == ReportedPaymentMethod.ONLINE ? 0 : pence;
       }
     }
-  }
-
-  /** Leaves out the debt of a refund that has failed at Stripe, which staff cannot make up. */
-  private static long onlineReturnedByHand(Entry entry) {
-    long pence = 0;
-    for (Transfer transfer : entry.transfers()) {
-      if (transfer.method() == ReportedPaymentMethod.UNPAID) {
-        return 0;
-      }
-      if (transfer.payment() == ReportedPaymentMethod.ONLINE
-          && transfer.method() != ReportedPaymentMethod.ONLINE) {
-        pence -= transfer.settledPence();
-      }
-    }
-    return pence;
   }
 
   /**

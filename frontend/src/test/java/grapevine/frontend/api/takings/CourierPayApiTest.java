@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.deliveries.ClaimDelivery;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
@@ -232,6 +234,21 @@ class CourierPayApiTest {
     assertThat(List.of("2027-01", "2027-02"))
         .map(month -> oak.statement(month).at("/terms/0/terms/deliveryTo").asText())
         .containsExactly("RESTAURANT", "COURIER");
+  }
+
+  @Test
+  void the_waiting_day_stores_nothing_that_the_previous_release_cannot_read() {
+    frontEnd.cluster().hasLevel(FeatureLevel.FLOOR);
+    done(setTerms("/v1", "COURIER", 0));
+    String id = ready(oak);
+    cat().work(id, "claim", "release", "claim", "pick-up", "deliver");
+
+    assertThat(owed("cat")).isEqualTo(FEE + TIP);
+    assertThat(oak.statement("2027-01").path("shares").has("refunds")).isFalse();
+    assertThat(frontEnd.cluster().rows())
+        .map(row -> new String(row.body().bytes(), StandardCharsets.UTF_8))
+        .anyMatch(row -> row.contains("publicCourier"))
+        .noneMatch(row -> row.matches("(?s).*(courierFee|promises|pickedUpBy).*"));
   }
 
   private static ObjectNode basket(MarketplaceShop at) {

@@ -261,7 +261,7 @@ class DishonestOwnerTest {
   private void afterHandOver(Trade trade) {
     for (int i = 0; i < 2; i++) {
       String way = trade.isPaidOnline ? "an online payment" : "cash";
-      switch (random.nextInt(8)) {
+      switch (random.nextInt(9)) {
         case 0 -> refund("refund all of " + way + " in cash", trade, ",'method':'CASH'");
         case 1 ->
             refund("refund a part of " + way + " in cash", trade, ",'method':'CASH','pence':777");
@@ -274,6 +274,12 @@ class DishonestOwnerTest {
         case 4 -> refund("refund a part as it was paid", trade, ",'pence':500");
         case 5 -> refund("refund all as it was paid", trade, "");
         case 6 -> attempt("void a delivery", trade, "void", "{'reason':'Mistake'}");
+        case 7 -> {
+          if (trade.isPaidOnline) {
+            oak.causeSurprise(trade.id, 2, payments);
+            count("settle a surprise as a refund in cash", oak.settleAsFree(trade.id, "CASH"));
+          }
+        }
         default ->
             count(
                 "lower the pay",

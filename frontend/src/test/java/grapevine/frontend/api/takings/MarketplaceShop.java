@@ -79,6 +79,23 @@ final class MarketplaceShop {
     return done(owner().get(path() + "/statements/" + month));
   }
 
+  /** Two refunds in Stripe's dashboard, which one report brings, are left to a manager. */
+  void causeSurprise(String id, int pence, OnlinePayments payments) {
+    for (int part : List.of(1, pence - 1)) {
+      payments.provider().refundAtProvider(payments.statement(id).checkoutId(), part);
+    }
+    payments.ask(id);
+  }
+
+  /** Settles a surprise with a price of 0. */
+  HttpAnswer settleAsFree(String id, String method) {
+    String path = "/v1/orders/" + id + "/settlement";
+    HttpAnswer offer = owner().get(path + "?soldPence=0");
+    return offer.json().at("/choices/0") instanceof ObjectNode choice
+        ? owner().post(path, choice.put("method", method).toString())
+        : offer;
+  }
+
   List<JsonNode> statementOrders(String month) {
     String path = path() + "/statements/" + month + "/orders";
     List<JsonNode> all = new ArrayList<>();

@@ -11,6 +11,8 @@ import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.payments.ProviderStatus;
+import grapevine.ordering.payments.Refund;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -133,6 +135,32 @@ class VouchersAndRefundsInStatementsTest {
     refund(id, ",'method':'CASH'");
 
     assertThat(shares("/commission/owedPence", "/paidPence")).containsExactly(124, 0);
+  }
+
+  @Test
+  void a_settled_surprise_returns_the_commission_only_as_far_as_stripe_has_paid() {
+    String inCash = delivered(basket("ONLINE"));
+    oak.causeSurprise(inCash, 2, payments);
+    done(oak.settleAsFree(inCash, "CASH"));
+    assertThat(shares("/commission/owedPence")).containsExactly(124);
+
+    String online = delivered(basket("ONLINE"));
+    oak.causeSurprise(online, 1000, payments);
+    done(oak.settleAsFree(online, "ONLINE"));
+    assertThat(shares("/commission/owedPence", "/paidPence")).containsExactly(124, 0);
+  }
+
+  @Test
+  void a_refund_that_fails_at_stripe_keeps_its_commission() {
+    String id = delivered(basket("ONLINE"));
+    refund(id, "");
+    ProviderStatus status = payments.statement(id);
+    payments
+        .provider()
+        .endRefund(status.checkoutId(), status.refunds().get(0).id(), Refund.State.FAILED);
+    payments.ask(id);
+
+    assertThat(shares("/commission/owedPence", "/refunds/pence")).containsExactly(124, 0);
   }
 
   private ObjectNode basket(String method) {

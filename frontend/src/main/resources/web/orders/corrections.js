@@ -26,7 +26,8 @@ export function shortening(order, command) {
     if (changed().length === 0) {
       left[0].input.focus();
     } else if (await soldOut.save()) {
-      await command('shorten', {lines: changed(), reason: why.input.value.trim() || undefined, shown: {amendments: order.amendments?.length ?? 0}});
+      await command('shorten', {lines: changed(), reason: why.input.value.trim() || undefined,
+        shown: order.amendments?.length > 0 ? {amendments: order.amendments.length} : undefined});
     }
   };
   const form = h('form', {class: 'reason', hidden: true, onsubmit: submitted(() => unlessBusy(form, submit)), oninput: () => isDone || soldOut.offer(changed())},

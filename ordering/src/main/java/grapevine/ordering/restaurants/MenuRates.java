@@ -24,8 +24,7 @@ import org.jspecify.annotations.NullMarked;
  * has not seen.
  *
  * @param offSale what is not sold until somebody chooses its rate; see {@link #offSaleIn}. A dish
- *     that was on sale before the shop had rates, or before release 0.9.0, is not among them: the
- *     pages ask for its rate
+ *     that is already on sale without a rate is not among them: the pages ask its owner
  */
 @NullMarked
 public record MenuRates(Vat vat, List<TaxedItem> offSale, Assigned assigned) {

@@ -272,6 +272,11 @@ final class Scene {
       orderId = place(OnlinePayments.order(PaymentMethod.ONLINE));
       names.put("orderId", orderId);
     }
+    if (!isRefused && path.endsWith("{orderId}/settlement")) {
+      orderId = place(OnlinePayments.order(PaymentMethod.ONLINE));
+      OnlinePayments.surprise(frontEnd, orderId);
+      names.put("orderId", orderId);
+    }
     if (!isRefused && path.endsWith("/block")) {
       // The other scenes' number must not be blocked.
       orderId = place(Basket.order().replace("07700 900123", "07911 1%05d".formatted(number)));
@@ -302,9 +307,7 @@ final class Scene {
       }
       frontEnd.cluster().move(orderId, statusFor(sample));
     }
-    if (!isRefused && path.endsWith("{orderId}/settlement")) {
-      OnlinePayments.surprise(frontEnd, orderId);
-    }
+
     if (path.contains("{refundId}") && names.putIfAbsent("refundId", "r") == null) {
       frontEnd
           .cluster()
@@ -395,7 +398,7 @@ final class Scene {
       return OrderStatus.COMPLETED;
     }
     String path = sample.operation().path();
-    if (path.contains("/refunds") || path.endsWith("/payments") || path.endsWith("/settlement")) {
+    if (path.contains("/refunds") || path.endsWith("/payments")) {
       return OrderStatus.COMPLETED;
     }
     Optional<OrderCommandKind> command =

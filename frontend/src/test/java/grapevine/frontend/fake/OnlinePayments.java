@@ -125,7 +125,7 @@ public final class OnlinePayments {
   }
 
   /**
-   * As after a restore, Stripe reports a payment of 5.00 with a refund of 1.00 that nobody knows.
+   * As after a restore, Stripe reports a payment of 20.00 with a refund of 1.00 that nobody knows.
    */
   public static void surprise(RunningFrontEnd frontEnd, String orderId) {
     long now = frontEnd.nowMillis();
@@ -136,11 +136,12 @@ public final class OnlinePayments {
             .newest(state -> state.fact(Payment.key(orderId), Payment.class))
             .map(Payment::decidedFor)
             .orElse(null);
-    CheckoutParameters checkout = new CheckoutParameters(orderId, "acct_1", 500, "Vine", "/", 0, 0);
+    CheckoutParameters checkout =
+        new CheckoutParameters(orderId, "acct_1", 2000, "Vine", "/", 0, 0);
     cluster.force(new SyncPaymentWithOrder(FakeCluster.RESTAURANT, checkout, before, 0, null, now));
     List<ProviderStatus.Refunded> lost =
         List.of(new ProviderStatus.Refunded("auto-1", 100, Refund.State.DONE, now));
-    ProviderStatus taken = ProviderStatus.taken("cs_1", "pi_1", 500, lost, List.of());
+    ProviderStatus taken = ProviderStatus.taken("cs_1", "pi_1", 2000, lost, List.of());
     cluster.force(new RecordProviderStatus(orderId, taken, List.of(), false, now));
   }
 

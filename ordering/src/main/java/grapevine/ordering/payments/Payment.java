@@ -207,9 +207,17 @@ public record Payment(
     return refund(made.id()).isPresent() && sentPence == (made.movesMoney() ? made.pence() : 0);
   }
 
-  /** Whether the provider pays a refund that this record does not expect, as after a restore. */
+  /**
+   * Whether the provider pays a refund that this record does not expect, as after a restore. An
+   * unknown one that has failed counts too, because staff may have repaid it.
+   */
   boolean lacksRefundOf(ProviderStatus status) {
-    return status.refunds().stream().anyMatch(made -> made.movesMoney() && !expects(made));
+    return status.refunds().stream()
+        .filter(made -> !expects(made))
+        .anyMatch(
+            made ->
+                made.movesMoney()
+                    || (made.state() == Refund.State.FAILED && refund(made.id()).isEmpty()));
   }
 
   public Payment with(List<Refund> changed) {

@@ -157,6 +157,20 @@ class SurpriseApiTest {
     assertThat(order().at("/balance/refundedPence").asLong()).isEqualTo(500);
   }
 
+  /** Seed 270. After a restore, nobody knows whether staff have repaid it. */
+  @Test
+  void a_refund_that_waits_is_held_back_when_stripe_has_an_unknown_one_that_failed() {
+    charge();
+    String checkoutId = payments.statement(id).checkoutId();
+    payments.provider().refundAtProvider(checkoutId, 300);
+    payments.provider().endRefund(checkoutId, "re_1", Refund.State.FAILED);
+
+    refund("'pence':300");
+
+    assertThat(sentPence()).isZero();
+    assertThat(choices()).containsExactly("1735 300 0", "2035 0 0");
+  }
+
   @Test
   void a_choice_whose_amounts_no_longer_hold_is_refused_and_a_retry_counts_once() {
     charge();

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * @param accountRule true, except in an older record, whose journal has a reading of its own
  * @param shortfallPence as in {@link SyncPaymentWithAccount}, for the list of payment issues. No
  *     decision reads it. Null in place of 0
- * @param surprises null until the first update at feature level 13, as {@link OldPayments} says
+ * @param surprises null in an older record, until {@link OldPayments} brings it under today's rules
  */
 @JsonIgnoreProperties(value = "audience", allowGetters = true)
 public record Payment(

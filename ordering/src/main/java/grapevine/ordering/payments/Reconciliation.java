@@ -89,9 +89,7 @@ public record Reconciliation(
     COUNT,
     /** Asks for those that the provider's list may have lacked. */
     CHECK,
-    /**
-     * Once, finds the records from below feature level 13 that have a surprise in their history.
-     */
+    /** Once, finds the older payment records that have a surprise in their history. */
     OLD_RECORDS
   }
 

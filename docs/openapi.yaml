@@ -11765,8 +11765,9 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/CreditNote'}}
         refundablePence: {$ref: '#/components/schemas/Pence'}
         overpaidPence: {$ref: '#/components/schemas/Pence',
-          description: The part that is owed because of a correction. It has to be refunded before any line}
+          description: The part that is owed because of a correction. It has to be refunded before any line or tip}
         refundableDeliveryPence: {type: integer, minimum: 1, description: What can still be refunded of the delivery fee. Absent if nothing can}
+        refundableTipPence: {type: integer, minimum: 1, description: What can still be refunded of the tip. Absent if nothing can}
         refundableLines:
           type: array
           items:
@@ -11828,7 +11829,7 @@ components:
       required: [reason]
       properties:
         pence: {type: [integer, 'null'], minimum: 1, maximum: 100000000000,
-          description: 'The amount to refund, which is shared over what is left of the order. Without `pence` and `lines`, all is refunded'}
+          description: 'The amount to refund, which is shared over what is left of the order. A request that names no amount and no part refunds all'}
         lines:
           type: [array, 'null']
           maxItems: 50
@@ -11839,6 +11840,8 @@ components:
             required: [line, quantity]
             properties: {line: {type: integer, minimum: 0, maximum: 49}, quantity: {type: integer, minimum: 1, maximum: 99}}
         deliveryFee: {type: [boolean, 'null'], description: 'Refunds what is left of the delivery fee, alone or with `lines`'}
+        tipPence: {type: [integer, 'null'], minimum: 1, maximum: 100000000000,
+          description: 'Refunds this much of the tip, alone or with `lines` and `deliveryFee`. It lowers neither the food nor its tax'}
         method: {enum: [CASH, CARD_AT_DOOR, ONLINE, null],
           description: 'How the money goes back. The default is the way that it came'}
         shown: {$ref: '#/components/schemas/Shown'}

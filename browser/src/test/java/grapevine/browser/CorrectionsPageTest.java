@@ -187,6 +187,24 @@ class CorrectionsPageTest {
   }
 
   @Test
+  void a_part_of_the_tip_is_refunded_by_itself() {
+    String order = shop.order("COLLECTION", "Reine");
+    shop.work(order, "accept", "prepare", "ready");
+    shop.command(
+        order, "collect", "{'payments':[{'method':'CARD_AT_DOOR','pence':2945}],'tipPence':2000}");
+    Workers.open(browser, "Orders", "History");
+    browser.click(Workers.press(order, "start-refund"));
+    browser.type("[data-refund=tip]", "18");
+    browser.awaitText("[data-refund=quote]", "€18.00 by card");
+    look("refund-tip");
+    browser.type("[data-refund=reason]", "Mistyped", Keys.ENTER);
+    browser.click(".refunds .credit-note-link");
+
+    browser.awaitText("#sums", "Tip €18.00");
+    look("tip-credit-note");
+  }
+
+  @Test
   void a_refund_says_how_the_money_goes_back_and_asks_again_if_another_came_first() {
     String order = shop.order("COLLECTION", "Reine");
     shop.work(order, "accept", "prepare", "ready");

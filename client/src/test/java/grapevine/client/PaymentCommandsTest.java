@@ -131,11 +131,15 @@ class PaymentCommandsTest extends ClientTestBase {
     assertThat(client.runFirst("refund", "o-77", "--reason", "Cold", "--all")).isZero();
     assertThat(client.runFirst("refund", "o-77", "--reason", "Cold", "--amount", "\u00a34.50"))
         .isZero();
+    assertThat(client.runFirst("refund", "o-77", "--reason", "Typo", "--tip", "18", "--all"))
+        .isEqualTo(2);
+    assertThat(client.runFirst("refund", "o-77", "--reason", "Typo", "--tip", "18")).isZero();
 
     assertThat(written)
         .containsExactly(
             "/v1/orders/o-77/refunds {\"reason\":\"Cold\"}",
-            "/v1/orders/o-77/refunds {\"pence\":450,\"reason\":\"Cold\"}");
+            "/v1/orders/o-77/refunds {\"pence\":450,\"reason\":\"Cold\"}",
+            "/v1/orders/o-77/refunds {\"tipPence\":1800,\"reason\":\"Typo\"}");
     assertThat(client.out)
         .contains(
             "Paid online: \u00a39.00", "Refund of \u00a34.50: FAILED, so the restaurant owes it");

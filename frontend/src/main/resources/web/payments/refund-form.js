@@ -50,34 +50,53 @@ const outlook = (quote, {pence = quote.pence}) => [h('strong', {}, t('The custom
   pence !== quote.pence && `${t('Cash is rounded to the smallest coin.')} `,
   isByHand(quote) ? t('Grapevine only records what goes back in person: the restaurant must refund the customer directly.') : t('This cannot be undone.')];
 
-/** @param {() => void} changed */
+/** @param {(afterMillis?: number) => void} changed */
 function itemChoice(changed) {
   const element = h('fieldset', {hidden: true});
   /** @type {{line: number | null, input: HTMLSelectElement}[]} */
   let rows = [];
-  let offered = '[]';
+  let offered = '';
   const picked = () => rows.map(({line, input}) => ({line, quantity: Number(input.value)})).filter(each => each.quantity > 0);
+  /** @type {ReturnType<typeof field> | null} */
+  let tip = null;
+  const tipPence = () => (tip && penceOf(tip)) || 0;
+  const hasChoice = () => picked().length > 0 || tipPence() > 0;
+  /** @param {number} maxPence */
+  const tipField = maxPence => {
+    const made = field([t('Tip'), h('span', {class: 'soft'}, ' · ', money(maxPence))],
+      {'data-refund': 'tip', ...amountInput(undefined, {maxPence}), required: false, placeholder: written(0)});
+    made.input.addEventListener('input', () => changed(TYPING_MILLIS));
+    return made;
+  };
   return {
     element,
-    clear: () => rows.forEach(({input}) => (input.value = '0')),
+    clear() {
+      rows.forEach(({input}) => (input.value = '0'));
+      if (tip) {
+        tip.input.value = '';
+        tip.input.setCustomValidity('');
+      }
+    },
     /** The fields of a request; null if nothing is chosen. */
-    chosen: () => picked().length === 0 ? null
-      : {lines: picked().filter(({line}) => line !== null), ...(picked().some(({line}) => line === null) && {deliveryFee: true})},
-    /** @param {Item[]} items */
-    offer(items) {
-      if (offered === JSON.stringify(items)) {
+    chosen: () => !hasChoice() ? null
+      : {lines: picked().filter(({line}) => line !== null), ...(picked().some(({line}) => line === null) && {deliveryFee: true}), ...(tipPence() > 0 && {tipPence: tipPence()})},
+    /** @type {(items: Item[], leftTipPence: number) => void} */
+    offer(items, leftTipPence) {
+      if (offered === JSON.stringify([items, leftTipPence])) {
         return;
       }
-      offered = JSON.stringify(items);
-      const hadChoice = picked().length > 0;
+      offered = JSON.stringify([items, leftTipPence]);
+      const hadChoice = hasChoice();
       const choices = items.map(({line, quantity, pence, dish}) => {
         const counts = Array.from({length: quantity + 1}, (_, count) => [String(count), count]);
         const amount = money(pence);
         return select([dishName(dish), dish.choices.length > 0 && ` (${dish.choices.map(typed).join(', ')})`,
-          h('span', {class: 'soft'}, ' · ', quantity > 1 ? t('{{amount}} for {{quantity}}', {amount, quantity}) : amount)], counts, '0', changed, {'data-refund-line': line ?? 'delivery'});
+          h('span', {class: 'soft'}, ' · ', quantity > 1 ? t('{{amount}} for {{quantity}}', {amount, quantity}) : amount)], counts, '0', () => changed(), {'data-refund-line': line ?? 'delivery'});
       });
       rows = items.map(({line}, index) => ({line, input: choices[index].input}));
-      fill(element, h('legend', {}, t('Items to refund (optional)')), h('div', {class: 'refund-lines'}, choices)).hidden = items.length === 0;
+      tip = leftTipPence > 0 ? tipField(leftTipPence) : null;
+      tip?.classList.add('refund-tip');
+      fill(element, h('legend', {}, t('Items to refund (optional)')), h('div', {class: 'refund-lines'}, choices, tip)).hidden = items.length === 0 && !tip;
       hadChoice && changed();
     },
   };
@@ -173,7 +192,7 @@ export class RefundForm {
   #amount = field(withSymbol(t('Refund amount')), {'data-refund': 'amount', ...amountInput(undefined, {minPence: 1})},
     t('A refund by amount first returns any overpayment, and the rest is taken off dishes, fees and tip in proportion.'));
   #why = reasonChoice();
-  #items = itemChoice(() => this.#choose(0));
+  #items = itemChoice(afterMillis => this.#choose(0, afterMillis));
   #method = methodChoice(() => this.#requote());
   #difference = this.#shortcut('refund-difference', 'overpaidPence');
   #all = this.#shortcut('refund-all', 'refundablePence');
@@ -191,7 +210,7 @@ export class RefundForm {
    * @param {string} path of the order
    * @param {HTMLElement} said
    * @param {(order: Order) => void} changed
-   * @param {() => void} loadItems asks what can be refunded now, and passes it to offer(items)
+   * @param {() => void} loadItems asks what can be refunded now, and passes it to offer(items, tipPence)
    */
   constructor(path, said, changed, loadItems) {
     this.#path = path;
@@ -233,9 +252,12 @@ export class RefundForm {
     return !this.#form.hidden;
   }
 
-  /** @param {Item[]} items */
-  offer(items) {
-    this.#sent === null && this.#items.offer(items);
+  /**
+   * @param {Item[]} items
+   * @param {number} [tipPence] what is left of the tip
+   */
+  offer(items, tipPence = 0) {
+    this.#sent === null && this.#items.offer(items, tipPence);
     this.#isOpening && this.#form.scrollIntoView();
     this.#isOpening = false;
   }
@@ -273,10 +295,10 @@ export class RefundForm {
   }
 
   /** @param {number} pence 0 if the chosen items decide */
-  #choose(pence) {
+  #choose(pence, afterMillis = 0) {
     this.#shown = this.#live;
     this.#setAmount(pence);
-    this.#requote();
+    this.#requote(afterMillis);
   }
 
   /** @param {number} pence */

@@ -2,6 +2,7 @@
 
 import {actsAsTablet, get, newKey, post} from '../shared/api.js';
 import {button, choiceOf, complaint, fill, h} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
 import {money, when} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {reasonText} from '../shared/reasons.js';
@@ -100,7 +101,8 @@ export function refundPanel(orderId, changed) {
         fill(place, notes?.items.filter(note => isNoteFor(note, place.dataset.refundId)).map(creditNoteLink)));
       // While the customer has overpaid, a refund repays that first, so it cannot be for items.
       const fee = notes?.refundableDeliveryPence ? [{line: null, quantity: 1, pence: notes.refundableDeliveryPence, dish: {name: t('Delivery_fee'), choices: []}}] : [];
-      form.offer(notes?.overpaidPence === 0 ? [...notes.refundableLines.map(each => ({...each, dish: now.lines[each.line]})), ...fee] : []);
+      form.offer(notes?.overpaidPence === 0 ? [...notes.refundableLines.map(each => ({...each, dish: now.lines[each.line]})), ...fee] : [],
+        notes?.overpaidPence === 0 && isAvailable('tipRefunds') ? notes.refundableTipPence : 0);
     }
   };
   element.show = order => {

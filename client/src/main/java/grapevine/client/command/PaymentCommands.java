@@ -8,6 +8,7 @@ import grapevine.client.text.PaymentText;
 import grapevine.ordering.payments.PaymentMethod;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -15,7 +16,7 @@ import picocli.CommandLine.Parameters;
 
 /** The commands for paying, refunding and setting a restaurant's payment methods. */
 final class PaymentCommands {
-  private record Refund(Long pence, String reason) {}
+  private record Refund(Long pence, Long tipPence, String reason) {}
 
   private PaymentCommands() {}
 
@@ -48,6 +49,7 @@ final class PaymentCommands {
       description = "Refund an order in full or in part.",
       footer = {
         "  grapevine refund ORDER --amount 4.50 --reason \"the rice was missing\"",
+        "  grapevine refund ORDER --tip 18.00 --reason \"the tip was mistyped\"",
         "  grapevine refund ORDER --all --reason \"it arrived cold\"",
         "",
         "What was paid online goes back through Stripe. What was paid in person,",
@@ -57,6 +59,11 @@ final class PaymentCommands {
       @Mixin OrderArgument order,
       @Option(names = "--amount", paramLabel = "AMOUNT", description = "How much: 4.50.")
           String amount,
+      @Option(
+              names = "--tip",
+              paramLabel = "AMOUNT",
+              description = "Refund only this much of the tip.")
+          String tip,
       @Option(names = "--all", description = "Refund the whole remaining amount.") boolean isAll,
       @Option(
               names = "--reason",
@@ -65,12 +72,11 @@ final class PaymentCommands {
               description = "The reason; the customer sees it.")
           String reason,
       @Mixin ApiWriteMixin call) {
-    if (isAll == (amount != null)) {
-      throw new UsageException("give either --amount or --all");
+    if (Stream.of(amount != null, tip != null, isAll).filter(isGiven -> isGiven).count() != 1) {
+      throw new UsageException("give one of --amount, --tip and --all");
     }
-    Long pence = call.pence("--amount", amount);
-    call.write(
-        Requests.move(order.id(), "refunds", new Refund(pence, reason)), OrderText::answered);
+    Refund refund = new Refund(call.pence("--amount", amount), call.pence("--tip", tip), reason);
+    call.write(Requests.move(order.id(), "refunds", refund), OrderText::answered);
   }
 
   @Command(

@@ -65,6 +65,9 @@ public final class FeatureLevel {
   /** A correction of the payments can change the tip. */
   public static final int CORRECTED_TIPS = 13;
 
+  /** A refund can be for the tip, or for a part of it. */
+  public static final int TIP_REFUNDS = 13;
+
   /** A hand-over names its tap, so that a second one for the same amount is noticed. */
   public static final int HAND_OVER_TAPS = 13;
 

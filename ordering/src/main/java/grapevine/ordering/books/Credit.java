@@ -12,10 +12,17 @@ import org.jspecify.annotations.Nullable;
  * @param lines empty for a refund by amount
  * @param sales what it takes off the receipt, by rate
  * @param reverses the number of the note that it reverses, in full or in part; else null
+ * @param tipPence the part that was refunded as a tip, and not as the tip's share of an amount. It
+ *     is negative if such a refund is withdrawn, and null if there is none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Credit(
-    int number, long pence, List<Line> lines, List<Sale> sales, @Nullable Integer reverses) {
+    int number,
+    long pence,
+    List<Line> lines,
+    List<Sale> sales,
+    @Nullable Integer reverses,
+    @Nullable Long tipPence) {
 
   /**
    * @param line as in {@link SaleParts.Part}
@@ -25,5 +32,19 @@ public record Credit(
   public Credit {
     lines = List.copyOf(lines);
     sales = List.copyOf(sales);
+  }
+
+  /** A note that names no tip. */
+  public Credit(
+      int number, long pence, List<Line> lines, List<Sale> sales, @Nullable Integer reverses) {
+    this(number, pence, lines, sales, reverses, null);
+  }
+
+  Credit withTip(long namedPence) {
+    return new Credit(number, pence, lines, sales, reverses, namedPence == 0 ? null : namedPence);
+  }
+
+  long namedTipPence() {
+    return tipPence == null ? 0 : tipPence;
   }
 }

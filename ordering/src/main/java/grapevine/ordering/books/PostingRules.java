@@ -36,6 +36,7 @@ public class PostingRules {
   private final Account account = new Account();
   private final CashRounding cash;
   protected final Map<Integer, Integer> refundedPortions = new TreeMap<>();
+  private long refundedTipPence;
 
   private final boolean netsTax;
   private final Goods placed;
@@ -98,7 +99,8 @@ public class PostingRules {
    * @param tipPence the tip at the door. Its money stays, so the card is not kept to pay for it
    */
   public long onlineSurplusPence(long tipPence) {
-    long byHandPence = Math.max(0, paidAtDoorPence() - tipPence);
+    long unrefundedPence = goods.prices.tip().totalPence() - refundedTipPence;
+    long byHandPence = Math.max(0, paidAtDoorPence() - Math.min(tipPence, unrefundedPence));
     return onlineShareOf(-openPence() - byHandPence, onlinePence());
   }
 
@@ -136,6 +138,11 @@ public class PostingRules {
     return goods.portionsOf(line) - refundedPortions.getOrDefault(line, 0);
   }
 
+  /** What refunds have named as a tip. The tip's share of a refund by amount does not count. */
+  public long refundedTipPence() {
+    return refundedTipPence;
+  }
+
   /** What is left of the price of a line. */
   public long soldPence(int line) {
     return account.sold().ofLine(line).totalPence();
@@ -150,6 +157,7 @@ public class PostingRules {
     SaleParts before = unrefunded();
     refundedPortions.replaceAll(
         (line, count) -> Math.max(0, count - (goods.portionsOf(line) - next.portionsOf(line))));
+    refundedTipPence = Math.min(refundedTipPence, next.prices.tip().totalPence());
     if (!isCredited) {
       SaleParts more = next.prices.minus(goods.prices);
       invoiced = invoiced.plus(more);
@@ -250,28 +258,29 @@ public class PostingRules {
   }
 
   /**
-   * @param lines empty for a refund by amount
+   * @param lines empty for a refund by amount, whose {@code tipPence} is 0
    */
-  public List<Entry> refund(Cause cause, List<Transfer> transfers, List<Credit.Line> lines) {
+  public List<Entry> refund(
+      Cause cause, List<Transfer> transfers, List<Credit.Line> lines, long tipPence) {
     // After a switch to the door, the online payment does not count as paid, but can be refunded.
     long uncountedPence = uncountedPence(transfers);
     long paymentsPence = paidPence() + uncountedPence;
     SaleParts sold = account.sold();
     long surplusPence = Math.max(paymentsPence - sold.totalPence(), uncountedPence);
     List<Credit.Line> taken = refundable(lines);
-    SaleParts named = priceOf(taken);
-    long exact = exactly(transfers, taken, surplusPence, paymentsPence);
+    SaleParts named = priceOf(taken).plus(sold.tip().share(tipPence));
+    long exact = exactly(transfers, taken, tipPence, surplusPence, paymentsPence);
     named = named.share(exact);
     SaleParts paidFor = sold.minus(named).minus(unpaid(sold, openPence()));
     long byAmount = Math.min(exact, paymentsPence) - named.totalPence() - surplusPence;
-    return refunding(cause, transfers, taken, named.plus(paidFor.share(byAmount)), exact);
+    return refunding(cause, transfers, taken, tipPence, named.plus(paidFor.share(byAmount)), exact);
   }
 
   /** An automatic refund only returns a surplus, and so leaves the sale alone. */
   public List<Entry> automaticRefund(Cause cause, List<Transfer> transfers) {
     long paymentsPence = paidPence() + uncountedPence(transfers);
-    long exact = exactly(transfers, List.of(), 0, paymentsPence);
-    return refunding(cause, transfers, List.of(), SaleParts.NONE, exact);
+    long exact = exactly(transfers, List.of(), 0, 0, paymentsPence);
+    return refunding(cause, transfers, List.of(), 0, SaleParts.NONE, exact);
   }
 
   /**
@@ -318,6 +327,7 @@ public class PostingRules {
       Credit credit = entry.credit();
       if (credit != null) {
         countPortions(refundedPortions, credit.lines(), credit.reverses() == null ? 1 : -1);
+        refundedTipPence = Math.max(0, refundedTipPence + credit.namedTipPence());
       }
     }
   }
@@ -340,10 +350,12 @@ public class PostingRules {
       Cause cause,
       List<Transfer> transfers,
       List<Credit.Line> lines,
+      long tipPence,
       SaleParts offSale,
       long exactPence) {
     long movedPence = -Transfer.sum(transfers);
-    Credit credit = credit(movedPence, lines, credited(offSale, exactPence), null);
+    Credit credit =
+        credit(movedPence, lines, credited(offSale, exactPence), null).withTip(tipPence);
     List<Sale> sales = account.sold().postings(offSale.negated());
     return List.of(
         new Entry(cause, EntryKind.REFUND, sales, transfers, credit),
@@ -378,7 +390,11 @@ public class PostingRules {
    * @param paidPence what all that is left of the payments is worth
    */
   protected final long exactly(
-      List<Transfer> transfers, List<Credit.Line> lines, long surplusPence, long paidPence) {
+      List<Transfer> transfers,
+      List<Credit.Line> lines,
+      long tipPence,
+      long surplusPence,
+      long paidPence) {
     long pence = Transfer.sumOfRounding(transfers) - Transfer.sum(transfers);
     long roundingPence = account.roundingPence();
     if (roundingPence != 0 && pence >= paidPence + Math.min(0, roundingPence)) {
@@ -386,7 +402,10 @@ public class PostingRules {
     }
     long cashSurplusPence = hasCash(transfers) ? surplusPence : 0;
     // A line's last cents can be due in cash, and be rounded to nothing.
-    long pricePence = lines.isEmpty() ? cashSurplusPence : priceOf(lines).totalPence();
+    long pricePence =
+        lines.isEmpty() && tipPence == 0
+            ? cashSurplusPence
+            : priceOf(lines).totalPence() + tipPence;
     return pricePence > 0 ? pence - cash.between(pence, pricePence) : pence;
   }
 
@@ -423,9 +442,9 @@ public class PostingRules {
     return new Credit(account.creditNotes() + 1, pence, lines, sales, reverses);
   }
 
-  /** What is ordered, and was not refunded by its line. The sale is never more than that. */
+  /** What is ordered, and was not refunded by its line or as a tip. The sale is never more. */
   protected final SaleParts unrefunded() {
-    return goodsWithout(refundedPortions);
+    return goodsWithout(refundedPortions).withoutTip(refundedTipPence);
   }
 
   SaleParts goodsWithout(Map<Integer, Integer> portionsByLine) {

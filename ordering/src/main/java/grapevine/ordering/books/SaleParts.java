@@ -153,6 +153,15 @@ public record SaleParts(Map<Part, Long> pence) {
     return only(part -> Objects.equals(part.line, line));
   }
 
+  public SaleParts tip() {
+    return only(Part::isTip);
+  }
+
+  /** The same with a tip that is lower by this much, or is 0. */
+  SaleParts withoutTip(long lessPence) {
+    return lessPence <= 0 ? this : minus(tip().share(lessPence));
+  }
+
   /** The same with one part for each rate. */
   public SaleParts byRate() {
     Map<Part, Long> sums = new LinkedHashMap<>();

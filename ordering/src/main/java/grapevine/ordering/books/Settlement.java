@@ -33,6 +33,9 @@ public final class Settlement {
   /** The credit notes that a higher price withdraws, in full or in part. */
   private final List<Credit> withdrawn = new ArrayList<>();
 
+  /** What those notes had refunded as a tip, and is sold again. */
+  private long withdrawnTipPence;
+
   private final SaleParts sold;
 
   /**
@@ -54,11 +57,16 @@ public final class Settlement {
         wanted = wanted.plus(back);
         Credit note = Objects.requireNonNull(refund.credit());
         withdrawn.add(note);
+        withdrawnTipPence += Math.min(note.namedTipPence(), back.tip().totalPence());
         PostingRules.countPortions(refundedPortions, note.lines(), -1);
       }
     }
     boolean stays = rules.isCancelled() || pricePence == before.totalPence();
-    sold = stays ? before : wanted.within(rules.goodsWithout(refundedPortions), pricePence);
+    SaleParts most =
+        rules
+            .goodsWithout(refundedPortions)
+            .withoutTip(rules.refundedTipPence() - withdrawnTipPence);
+    sold = stays ? before : wanted.within(most, pricePence);
   }
 
   public Outcome outcome() {
@@ -91,7 +99,12 @@ public final class Settlement {
             withdrawn.isEmpty() ? null : withdrawn.get(0).number());
     List<Sale> sales = account.sold().postings(offSale.negated());
     boolean needsNote = pence != 0 || !sales.isEmpty();
-    return new Entry(cause, EntryKind.SETTLEMENT, sales, transfers, needsNote ? note : null);
+    return new Entry(
+        cause,
+        EntryKind.SETTLEMENT,
+        sales,
+        transfers,
+        needsNote ? note.withTip(-withdrawnTipPence) : null);
   }
 
   /** The entries of these refunds whose notes stand. The one that has failed last comes first. */

@@ -177,7 +177,7 @@ public class ReleasedRefundRules extends PostingRules {
     long surplusPence =
         returnedFirstPence(restOfPaymentsPence - sold.totalPence(), restOfUncountedPence);
     List<Credit.Line> taken = refundable(lines);
-    long exact = exactly(transfers, taken, surplusPence, paymentsPence);
+    long exact = exactly(transfers, taken, 0, surplusPence, paymentsPence);
     SaleParts named = priceOf(taken).share(exact);
     // Stripe can report more than is left of the payments, but only what was paid for comes off.
     long byAmount =
@@ -188,7 +188,7 @@ public class ReleasedRefundRules extends PostingRules {
                 - surplusPence;
     SaleParts paidFor = sold.minus(named).minus(unpaid(sold, duePence));
     SaleParts offSale = replacement.offSale().plus(named).plus(paidFor.share(byAmount));
-    return refunding(cause, transfers, taken, offSale, exact);
+    return refunding(cause, transfers, taken, 0, offSale, exact);
   }
 
   /**

@@ -18,7 +18,7 @@ public sealed interface Correction {
   /** Null if the client has not said what it showed. */
   @Nullable Shown shown();
 
-  /** Whether it refunds dishes or the delivery fee, whose prices come from the account. */
+  /** Whether it refunds dishes, the delivery fee or the tip, and not just an amount. */
   default boolean namesLines() {
     return this instanceof Refunding refund && refund.parts() != null;
   }
@@ -27,6 +27,7 @@ public sealed interface Correction {
    * @param pence null for all that is left, or for the price of the lines
    * @param lines null for a refund by amount
    * @param deliveryFee true to refund what is left of it; else null
+   * @param tipPence how much of the tip to refund; null for none
    * @param method null for the way that the money came
    */
   record Refunding(
@@ -34,6 +35,7 @@ public sealed interface Correction {
       String reason,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<RefundedLine> lines,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean deliveryFee,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long tipPence,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable PaymentMethod method,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Shown shown)
       implements Correction {
@@ -46,17 +48,35 @@ public sealed interface Correction {
       if (pence != null) {
         Bounds.number("pence", pence, 1, Bounds.SCALED_PENCE);
       }
+      if (tipPence != null) {
+        Bounds.number("tipPence", tipPence, 1, Bounds.SCALED_PENCE);
+      }
       Bounds.required("reason", reason, Bounds.NOTE_CHARS);
     }
 
-    /** What the refund is for; null for a refund by amount. */
+    /** Names no tip. */
+    public Refunding(
+        @Nullable Long pence,
+        String reason,
+        @Nullable List<RefundedLine> lines,
+        @Nullable Boolean deliveryFee,
+        @Nullable PaymentMethod method,
+        @Nullable Shown shown) {
+      this(pence, reason, lines, deliveryFee, null, method, shown);
+    }
+
+    long namedTipPence() {
+      return tipPence == null ? 0 : tipPence;
+    }
+
+    /** What the refund is for besides a tip; null for a refund by amount. */
     public @Nullable List<RefundedLine> parts() {
-      return deliveryFee == null
-          ? lines
-          : Stream.concat(
-                  Stream.ofNullable(lines).flatMap(List::stream),
-                  Stream.of(RefundedLine.DELIVERY_FEE))
-              .toList();
+      if (deliveryFee == null) {
+        return lines == null && tipPence != null ? List.of() : lines;
+      }
+      return Stream.concat(
+              Stream.ofNullable(lines).flatMap(List::stream), Stream.of(RefundedLine.DELIVERY_FEE))
+          .toList();
     }
   }
 

@@ -28,18 +28,23 @@ import org.jspecify.annotations.Nullable;
  *
  * @param overruledPence as in {@link OrderAccount#overruledPence}. A correction says whether that
  *     was paid too, so it is recorded even if it changes nothing
+ * @param refundedTipPence what refunds have named as a tip
  */
 @NullMarked
 public record CorrectionRules(
-    Order order, long overruledPence, OrderQuery.PrepareCorrection command, ZoneId zone) {
+    Order order,
+    long overruledPence,
+    long refundedTipPence,
+    OrderQuery.PrepareCorrection command,
+    ZoneId zone) {
   private static final int CORRECTIONS_MAX = 20;
 
   /** Each try fails only because another update of the same account has succeeded. */
   private static final int TRIES_MAX = 10;
 
   /**
-   * Whether a command is decided again after this result. Whoever has chosen dishes must see which
-   * of them are left, so such a refund is refused instead.
+   * Whether a command is decided again after this result. Whoever has chosen dishes or the tip must
+   * see what is left of them, so such a refund is refused instead.
    *
    * @param retries how often it has been decided again
    */
@@ -54,7 +59,12 @@ public record CorrectionRules(
       OrderReader.Found found, OrderQuery.PrepareCorrection command, ZoneId zone) {
     OrderAccount account = found.account();
     PreparedCorrection decided =
-        new CorrectionRules(found.order(), account.overruledPence(), command, zone)
+        new CorrectionRules(
+                found.order(),
+                account.overruledPence(),
+                account.rules().refundedTipPence(),
+                command,
+                zone)
             .decide(
                 account.refundable(),
                 account.account().roundingPence(),
@@ -63,7 +73,8 @@ public record CorrectionRules(
     if (update instanceof CorrectPayments correction) {
       update = account.withPostings(correction);
     } else if (update instanceof RefundOrder refund && !decided.transfers().isEmpty()) {
-      update = account.withPostings(refund, decided.transfers());
+      long tipPence = ((Correction.Refunding) command.request()).namedTipPence();
+      update = account.withPostings(refund, decided.transfers(), tipPence);
     }
     return new PreparedCorrection(update, decided.transfers(), decided.refusal());
   }
@@ -138,10 +149,11 @@ public record CorrectionRules(
       Correction.Refunding request, Refundable left, long roundingPence) {
     Balance balance = order.balance();
     List<RefundedLine> lines = request.parts();
-    if (lines != null && (lines.isEmpty() || request.pence() != null)) {
+    long tipPence = request.namedTipPence();
+    if (lines != null && ((lines.isEmpty() && tipPence == 0) || request.pence() != null)) {
       return refused(
           CommandRefusal.invalid(
-              "/lines", "Give either pence, or at least one line or the delivery fee."));
+              "/lines", "Give either pence, or at least one line, the delivery fee or the tip."));
     }
     if (balance.refundablePence() == 0 || order.refunds().size() >= PaymentRules.REFUNDS_MAX) {
       return refused(whyNothingIsLeft());
@@ -156,13 +168,15 @@ public record CorrectionRules(
     long latePence = Math.min(pence, balance.overpaidPence());
     RefundOrder.ByLine byLine = null;
     if (lines != null) {
-      Optional<CommandRefusal> refusal = whyNot(lines, left);
+      Optional<CommandRefusal> refusal = whyNot(lines, tipPence, left);
       if (refusal.isPresent()) {
         return refused(refusal.get());
       }
-      pence = priceOf(lines.stream(), left);
-      latePence = priceOf(lines.stream().filter(it -> it.line() >= order.placedLineCount()), left);
-      byLine = new RefundOrder.ByLine(lines, left.journalItems());
+      pence = priceOf(lines.stream(), left) + tipPence;
+      latePence =
+          priceOf(lines.stream().filter(it -> it.line() >= order.placedLineCount()), left)
+              + tipFromDoorPence(tipPence, left);
+      byLine = lines.isEmpty() ? null : new RefundOrder.ByLine(lines, left.journalItems());
     }
     allocation.take(latePence, pence - latePence, lines == null ? 0 : roundingPence);
     if (mostPence == 0) {
@@ -176,10 +190,23 @@ public record CorrectionRules(
     boolean isNamed = lines == null && pence != mostPence && pence != balance.overpaidPence();
     List<Transfer> transfers =
         isNamed ? allocation.transfers() : order.cashRounding().inCoins(allocation.transfers());
-    return allocation.pence() == 0
-        ? refused(
-            CommandRefusal.invalid("/lines", "The customer has paid nothing for these dishes."))
-        : new PreparedCorrection(update(request, allocation.pence(), byLine), transfers, null);
+    if (allocation.pence() == 0) {
+      return refused(
+          tipPence > 0
+              ? CommandRefusal.invalid("/tipPence", "That is less than the smallest coin.")
+              : CommandRefusal.invalid(
+                  "/lines", "The customer has paid nothing for these dishes."));
+    }
+    return new PreparedCorrection(update(request, allocation.pence(), byLine), transfers, null);
+  }
+
+  /**
+   * The part of a tip's refund that returns the newest payment. An online tip that covers it goes
+   * first.
+   */
+  private long tipFromDoorPence(long pence, Refundable left) {
+    long onlinePence = Objects.requireNonNullElse(left.tipPence(), 0L) - order.tipInPersonPence();
+    return pence <= onlinePence ? 0 : Math.min(pence, order.tipInPersonPence());
   }
 
   /** The refusal of a refund beyond this amount. */
@@ -204,12 +231,20 @@ public record CorrectionRules(
         .leaving(0);
   }
 
-  private static Optional<CommandRefusal> whyNot(List<RefundedLine> lines, Refundable left) {
+  private static Optional<CommandRefusal> whyNot(
+      List<RefundedLine> lines, long tipPence, Refundable left) {
     if (left.overpaidPence() > 0) {
       return Optional.of(
           noRefund(
-                  "The customer is owed {{amount}} for a correction. That amount has to be refunded before any dish.")
+                  "The customer is owed {{amount}} for a correction. That amount has to be refunded first.")
               .withAmount(left.overpaidPence())
+              .leaving(left.pence()));
+    }
+    long leftTipPence = Objects.requireNonNullElse(left.tipPence(), 0L);
+    if (tipPence > leftTipPence) {
+      return Optional.of(
+          noRefund("Only {{amount}} of the tip is left to refund.")
+              .withAmount(leftTipPence)
               .leaving(left.pence()));
     }
     if (lines.stream().map(RefundedLine::line).distinct().count() < lines.size()) {
@@ -267,6 +302,12 @@ public record CorrectionRules(
     }
     if (-morePence > balance.refundablePence() - balance.refundableOnlinePence()) {
       return refused(CommandRefusal.illegal("More than that has been refunded already."));
+    }
+    if (order.tipPence() + moreTipPence < refundedTipPence) {
+      return refused(
+          CommandRefusal.illegal(
+                  "The tip cannot be less than the {{amount}} that was refunded of it.")
+              .withAmount(refundedTipPence));
     }
     if (PaymentPart.sum(payments) > mostPence + order.cashRounding().stepPence() / 2) {
       return refused(

@@ -425,11 +425,11 @@ public final class OrderAccount {
   }
 
   /** The refund with the postings that it adds to this account. */
-  RefundOrder withPostings(RefundOrder refund, List<Transfer> transfers) {
+  RefundOrder withPostings(RefundOrder refund, List<Transfer> transfers, long tipPence) {
     Cause cause =
         new Cause(
             EntryIds.ofJournalItem(journal.items().size()), refund.atMillis(), refund.refundId());
-    return refund.with(postings(rules.refund(cause, transfers, linesOf(refund.lines()))));
+    return refund.with(postings(rules.refund(cause, transfers, linesOf(refund.lines()), tipPence)));
   }
 
   /** The correction with the postings that it adds to this account. */
@@ -712,7 +712,7 @@ public final class OrderAccount {
     } else if (item.isAutomaticRefund()) {
       rules.post(rules.automaticRefund(cause, List.of(transfer)));
     } else {
-      rules.post(rules.refund(cause, List.of(transfer), List.of()));
+      rules.post(rules.refund(cause, List.of(transfer), List.of(), 0));
     }
   }
 

@@ -47,12 +47,14 @@ record OrderBalance(OrderAccount order, PostingRules rules) {
       }
     }
     long feePence = balance.refundablePence() > 0 ? rules.soldPence(SaleParts.DELIVERY_FEE) : 0;
+    long tipPence = balance.refundablePence() > 0 ? rules.account().sold().tip().totalPence() : 0;
     return new Refundable(
         balance.refundablePence(),
         balance.overpaidPence(),
         lines,
         order.journal().items().size(),
-        feePence > 0 ? feePence : null);
+        feePence > 0 ? feePence : null,
+        tipPence > 0 ? tipPence : null);
   }
 
   /** What goes back for an overpayment. */

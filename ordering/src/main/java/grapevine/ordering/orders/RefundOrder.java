@@ -1,6 +1,7 @@
 package grapevine.ordering.orders;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedOperation;
@@ -143,6 +144,15 @@ public record RefundOrder(
       }
     }
     return parts;
+  }
+
+  @Override
+  public int level() {
+    boolean namesTip =
+        postings != null
+            && postings.entries().stream()
+                .anyMatch(it -> it.credit() != null && it.credit().tipPence() != null);
+    return namesTip ? FeatureLevel.TIP_REFUNDS : OrderEvent.super.level();
   }
 
   @Override

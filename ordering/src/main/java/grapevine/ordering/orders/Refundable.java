@@ -1,6 +1,8 @@
 package grapevine.ordering.orders;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.payments.RefundedLine;
 import java.util.List;
 import java.util.Objects;
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param overpaidPence the part that is owed because of a correction. A refund pays this first
  * @param journalItems the length of the order's {@link MoneyJournal}
  * @param deliveryPence what is left of the delivery fee; null if nothing is
+ * @param tipPence what is left of the tip; null if nothing is
  */
 @NullMarked
 public record Refundable(
@@ -20,7 +23,9 @@ public record Refundable(
     long overpaidPence,
     List<RefundableLine> lines,
     int journalItems,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long deliveryPence) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long deliveryPence,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Level13.class)
+        @Nullable Long tipPence) {
 
   /** The price of the dishes and the delivery fee that are left. */
   long pricePence() {

@@ -100,7 +100,7 @@ class CancellationsTest {
   }
 
   private void refund(String id, long pence, List<Credit.Line> lines) {
-    rules.post(rules.refund(new Cause(id, 1L, id), List.of(back(pence)), lines));
+    rules.post(rules.refund(new Cause(id, 1L, id), List.of(back(pence)), lines, 0));
   }
 
   private void cancel(String id) {

@@ -94,7 +94,7 @@ class NettedTaxTest {
     List<Transfer> paid = List.of(Transfer.payment(ONLINE, null, paidPence));
     rules.post(PostingRules.payment(Cause.undated("1"), paid, 0));
     List<Transfer> back = List.of(Transfer.returning(ONLINE, ONLINE, paidPence));
-    rules.post(rules.refund(new Cause("2", 1L, "cold"), back, List.of()));
+    rules.post(rules.refund(new Cause("2", 1L, "cold"), back, List.of(), 0));
 
     rules.change(Cause.undated("3"), EntryKind.AMENDMENT, goods(Arrays.copyOf(pence, 6)), false);
     return rules;
@@ -106,7 +106,7 @@ class NettedTaxTest {
     rules.post(
         PostingRules.payment(Cause.undated("1"), List.of(Transfer.payment(ONLINE, null, 431)), 0));
     List<Transfer> back = List.of(Transfer.returning(ONLINE, ONLINE, 431));
-    rules.post(rules.refund(new Cause("2", 1L, "cold"), back, List.of()));
+    rules.post(rules.refund(new Cause("2", 1L, "cold"), back, List.of(), 0));
 
     rules.change(Cause.undated("3"), EntryKind.AMENDMENT, goods(410, 20, 133, 7), false);
     return rules.account().sold();

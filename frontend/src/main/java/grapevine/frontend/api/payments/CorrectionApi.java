@@ -87,11 +87,18 @@ record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
 
   private CompletableFuture<Reply> answer(ApiCallContext call, Class<? extends Correction> type) {
     Correction request = call.body(type);
-    boolean namesTip = request instanceof Correction.OfPayments right && right.tipPence() != null;
-    return call.whenOn(namesTip ? FeatureLevel.CORRECTED_TIPS : FeatureLevel.NONE)
+    return call.whenOn(levelOf(request))
         .thenCompose(on -> command(call, request))
         .thenCompose(command -> allowed(call, command).thenCompose(ready -> make(call, command, 0)))
         .thenCompose(waits -> OrderApi.changed(call, waits));
+  }
+
+  private static int levelOf(Correction request) {
+    if (request instanceof Correction.Refunding refund && refund.tipPence() != null) {
+      return FeatureLevel.TIP_REFUNDS;
+    }
+    boolean namesTip = request instanceof Correction.OfPayments right && right.tipPence() != null;
+    return namesTip ? FeatureLevel.CORRECTED_TIPS : FeatureLevel.NONE;
   }
 
   /**
@@ -162,7 +169,9 @@ record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
   }
 
   private CompletableFuture<Reply> quote(ApiCallContext call) {
-    return command(call, call.body(Correction.Refunding.class))
+    Correction request = call.body(Correction.Refunding.class);
+    return call.whenOn(levelOf(request))
+        .thenCompose(on -> command(call, request))
         .thenCompose(
             command -> {
               String restaurantId = command.order.restaurantId();

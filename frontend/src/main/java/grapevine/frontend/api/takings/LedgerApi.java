@@ -104,7 +104,8 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
       long refundablePence,
       long overpaidPence,
       List<RefundableLine> refundableLines,
-      @JsonInclude(JsonInclude.Include.NON_NULL) Long refundableDeliveryPence) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) Long refundableDeliveryPence,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Long refundableTipPence) {}
 
   private CompletableFuture<Reply> entries(ApiCallContext call) {
     QueryParameters parameters = call.request().parameters();
@@ -142,7 +143,8 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
                         found.refundable().pence(),
                         found.refundable().overpaidPence(),
                         found.refundable().lines(),
-                        found.refundable().deliveryPence())));
+                        found.refundable().deliveryPence(),
+                        found.refundable().tipPence())));
   }
 
   /** Without a majority, the notes that are waiting are left for a later request. */

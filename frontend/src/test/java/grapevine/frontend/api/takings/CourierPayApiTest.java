@@ -101,6 +101,15 @@ class CourierPayApiTest {
   }
 
   @Test
+  void a_refund_of_the_tip_does_not_lower_the_pay() {
+    String id = ready(oak);
+    cat().work(id, "claim", "pick-up", "deliver");
+    done(oak.owner().post(path(id) + "/refunds", "{'tipPence':" + TIP + ",'reason':'Typo'}"));
+
+    assertThat(List.of(owed("cat"), balance())).containsOnly(FEE + TIP);
+  }
+
+  @Test
   void the_pay_is_earned_at_the_pick_up_whatever_follows() {
     cat().work(ready(oak), "claim");
     assertThat(owed("cat")).isZero();

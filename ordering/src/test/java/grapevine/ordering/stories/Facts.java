@@ -78,8 +78,8 @@ record Facts(
 
   /** What goes back through Stripe by itself, as soon as the order is ready. */
   long onlineExcessPence() {
-    long tipLeft =
-        stage == Stage.CANCELLED ? 0 : Math.max(0, food.tipPence() - food.goodwillPence());
+    long doorTip = Math.min(food.tip().doorPence(), food.tipPence());
+    long tipLeft = stage == Stage.CANCELLED ? 0 : Math.max(0, doorTip - food.goodwillPence());
     long keptPence = Math.min(money.keptOnlinePence() + tipLeft, money.keptPence());
     return Math.max(0, keptPence - pricePence());
   }
@@ -113,10 +113,12 @@ record Facts(
       case HAND_OVER_SHORT -> possibleIf(isOpen() && duePence() > Step.SHORTFALL_PENCE);
       case CANCEL -> possibleIf(stage != Stage.CANCELLED);
       case REFUND_COLA, REFUND_ADDED -> verdictOnRefunding(dishOf(step));
+      case REFUND_TIP -> verdictOnRefundingTip();
       case REFUND_AMOUNT, REFUND_OTHER_WAY -> allowedIf(money.refundablePence() >= namedPence());
       case REFUND_OVERPAID -> possibleIf(overpaidPence() > 0);
       case REFUND_ALL, REFUND_ALL_IN_CASH -> allowedIf(money.refundablePence() > 0);
       case CORRECT_PAYMENTS -> verdictOnCorrecting();
+      case CORRECT_TIP -> verdictOnCorrectingTip();
       case VOID -> verdictOnVoiding();
       case STRIPE_REFUND_FAILS -> possibleIf(!money.stripeRefunds().isEmpty());
       case REPAY_BY_TRANSFER, REPAY_IN_CASH -> possibleIf(money.owedPence() > 0);
@@ -182,7 +184,7 @@ record Facts(
       case HAND_OVER_BY_CARD, HAND_OVER_SHORT -> Way.CARD;
       case REFUND_OTHER_WAY ->
           otherThan(money.payments().stream().filter(p -> p.pence() > 0).limit(1).toList());
-      case CORRECT_PAYMENTS -> otherThan(money.inPerson());
+      case CORRECT_PAYMENTS, CORRECT_TIP -> otherThan(money.inPerson());
       case REPAY_BY_TRANSFER -> Way.TRANSFER;
       default -> Way.CASH;
     };
@@ -207,12 +209,14 @@ record Facts(
       case CANCEL -> at(Stage.CANCELLED);
       case REFUND_COLA -> with(food.refund(dish, linePence), money.refundPrice(0, linePence));
       case REFUND_ADDED -> with(food.refund(dish, linePence), money.refundPrice(linePence, 0));
+      case REFUND_TIP -> refundTip();
       case REFUND_AMOUNT -> refund(namedPence(), null);
       case REFUND_OTHER_WAY -> refund(namedPence(), wayOf(step));
       case REFUND_OVERPAID -> with(food, money.refundPrice(overpaidPence(), 0));
       case REFUND_ALL -> refundAll();
       case REFUND_ALL_IN_CASH -> with(refundAll().food, money.refundAllInCash());
-      case CORRECT_PAYMENTS -> correctTo(wayOf(step));
+      case CORRECT_PAYMENTS -> correctTo(wayOf(step), 0);
+      case CORRECT_TIP -> correctTip();
       case VOID -> with(food, money.reverseInPerson()).at(Stage.CANCELLED);
       case STRIPE_REFUND_FAILS -> with(food, money.failStripeRefund());
       case REPAY_BY_TRANSFER, REPAY_IN_CASH -> with(food, money.repay(wayOf(step)));
@@ -245,6 +249,19 @@ record Facts(
     return with(food.refund(pence - overpaid), money.refundAmount(newest, pence - newest, chosen));
   }
 
+  private Facts refundTip() {
+    long pence = Step.WRONG_TIP_PENCE;
+    boolean isOnline = pence <= food.tipPence() - food.tip().doorPence();
+    return with(
+        food.refundTip(pence),
+        isOnline ? money.refundPrice(0, pence) : money.refundPrice(pence, 0));
+  }
+
+  private Facts correctTip() {
+    Facts paid = correctTo(wayOf(Step.CORRECT_TIP), Step.WRONG_TIP_PENCE);
+    return paid.with(food.lowerTip(Step.WRONG_TIP_PENCE, paid.duePence()), paid.money);
+  }
+
   private Facts refundAll() {
     long soldPence = Math.min(money.keptPence(), pricePence());
     return with(
@@ -252,8 +269,8 @@ record Facts(
   }
 
   /** Cash that is too little anyway settles just what it is worth. */
-  private Facts correctTo(Way way) {
-    long pence = money.inPerson().stream().mapToLong(Payment::pence).sum();
+  private Facts correctTo(Way way, long lessPence) {
+    long pence = money.inPerson().stream().mapToLong(Payment::pence).sum() - lessPence;
     boolean isShort = stage == Stage.HANDED_OVER && duePence() > 0;
     Money right =
         money.reverseInPerson().pay(way, isShort ? money.rounded(way, pence) : pence, isDelivery());
@@ -285,6 +302,32 @@ record Facts(
     boolean mayBeUnpaid = duePence() > 0 && dish == start.extra();
     boolean isSure = leastPence > 0 && pence <= money.keptPence() && !mayBeUnpaid;
     return isSure ? Verdict.ALLOWED : Verdict.OPEN;
+  }
+
+  private Verdict verdictOnRefundingTip() {
+    if (food.tip().onlinePence() + food.tip().doorPence() == 0) {
+      return Verdict.IMPOSSIBLE;
+    }
+    long pence = Step.WRONG_TIP_PENCE;
+    if (food.tipPence() < pence
+        || stage == Stage.CANCELLED
+        || overpaidPence() > 0
+        || money.refundablePence() == 0) {
+      return Verdict.REFUSED;
+    }
+    boolean isSure = food.tipPence() - food.goodwillPence() >= pence && money.keptPence() >= pence;
+    return isSure ? Verdict.ALLOWED : Verdict.OPEN;
+  }
+
+  private Verdict verdictOnCorrectingTip() {
+    if (food.tip().doorPence() < Step.WRONG_TIP_PENCE || money.inPerson().isEmpty()) {
+      return Verdict.IMPOSSIBLE;
+    }
+    if (food.tipPence() < Step.WRONG_TIP_PENCE) {
+      return Verdict.REFUSED;
+    }
+    // The lower payment can be less than what was refunded of it.
+    return money.hasRefund() ? Verdict.OPEN : verdictOnCorrecting();
   }
 
   private Verdict verdictOnCorrecting() {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
  * belongs to no dish.
  */
 @NullMarked
-record Food(Start start, List<Line> lines, long feePence, long tipPence, long goodwillPence) {
+record Food(Start start, List<Line> lines, long feePence, Tip tip, long goodwillPence) {
   /** A portion is either {@code charged} or {@code refunded} by its line. */
   record Line(Dish dish, int charged, int refunded) {
     long pence() {
@@ -22,17 +22,24 @@ record Food(Start start, List<Line> lines, long feePence, long tipPence, long go
     }
   }
 
+  record Tip(long onlinePence, long doorPence, long refundedPence) {}
+
   static Food of(Start start) {
     List<Line> lines =
         Start.BASKET.stream()
             .distinct()
             .map(dish -> new Line(dish, Collections.frequency(Start.BASKET, dish), 0))
             .toList();
-    return new Food(start, lines, start.isDelivery() ? Start.DELIVERY_FEE_PENCE : 0, 0, 0);
+    return new Food(
+        start,
+        lines,
+        start.isDelivery() ? Start.DELIVERY_FEE_PENCE : 0,
+        new Tip(start.tipPence(), 0, 0),
+        0);
   }
 
   long pence() {
-    long pence = feePence + tipPence - goodwillPence + chargedPence(dish -> true);
+    long pence = feePence + tipPence() - goodwillPence + chargedPence(dish -> true);
     for (Added tax : start.taxing().all()) {
       pence += tax.on(taxablePence(tax));
     }
@@ -41,6 +48,10 @@ record Food(Start start, List<Line> lines, long feePence, long tipPence, long go
       pence -= shareOf(i, line.refunded) - line.refunded * line.dish.pence;
     }
     return pence;
+  }
+
+  long tipPence() {
+    return tip.onlinePence + tip.doorPence - tip.refundedPence;
   }
 
   /** The full price of the charged portions of some dishes, without added tax. */
@@ -75,7 +86,7 @@ record Food(Start start, List<Line> lines, long feePence, long tipPence, long go
   }
 
   Food add(Dish dish) {
-    return new Food(start, with(lines, new Line(dish, 1, 0)), feePence, tipPence, goodwillPence);
+    return new Food(start, with(lines, new Line(dish, 1, 0)), feePence, tip, goodwillPence);
   }
 
   Food remove(Dish dish, long duePence) {
@@ -84,12 +95,24 @@ record Food(Start start, List<Line> lines, long feePence, long tipPence, long go
   }
 
   Food withFee(long pence, long duePence) {
-    Food next = new Food(start, lines, pence, tipPence, goodwillPence);
+    Food next = new Food(start, lines, pence, tip, goodwillPence);
     return pence > feePence ? next : lessened(next, duePence);
   }
 
   Food tip(long pence) {
-    return new Food(start, lines, feePence, tipPence + pence, goodwillPence);
+    return withTip(new Tip(tip.onlinePence, tip.doorPence + pence, tip.refundedPence));
+  }
+
+  Food lowerTip(long pence, long duePence) {
+    return lessened(tip(-pence), duePence);
+  }
+
+  Food refundTip(long pence) {
+    return withTip(new Tip(tip.onlinePence, tip.doorPence, tip.refundedPence + pence));
+  }
+
+  private Food withTip(Tip next) {
+    return new Food(start, lines, feePence, next, goodwillPence);
   }
 
   /** What the refund is short of the dish's price was given back earlier, as goodwill. */
@@ -98,7 +121,7 @@ record Food(Start start, List<Line> lines, long feePence, long tipPence, long go
   }
 
   Food refund(long pence) {
-    return new Food(start, lines, feePence, tipPence, goodwillPence + pence);
+    return new Food(start, lines, feePence, tip, goodwillPence + pence);
   }
 
   /**
@@ -158,7 +181,7 @@ record Food(Start start, List<Line> lines, long feePence, long tipPence, long go
     List<Line> all = new ArrayList<>(lines);
     Line old = all.get(line);
     all.set(line, new Line(old.dish, old.charged + charged, old.refunded + refunded));
-    return new Food(start, all, feePence, tipPence, goodwillPence);
+    return new Food(start, all, feePence, tip, goodwillPence);
   }
 
   static <T> List<T> with(List<T> list, T item) {

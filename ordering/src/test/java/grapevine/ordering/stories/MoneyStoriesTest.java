@@ -67,6 +67,17 @@ class MoneyStoriesTest {
     agreed(BY_IDEAL, HAND_OVER_WITH_TIP, REFUND_OTHER_WAY, REMOVE_COLA);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "18, REFUND_TIP REMOVE_COLA ADD HAND_OVER_WITH_TIP CORRECT_TIP REFUND_TIP REMOVE_ADDED",
+    "18, REFUND_AMOUNT REFUND_TIP CHANGE_SERVICE HAND_OVER REMOVE_SOUP CANCEL",
+    "12, ADD HAND_OVER_WITH_TIP REFUND_TIP REMOVE_ADDED REFUND_OVERPAID",
+    "6, HAND_OVER_WITH_TIP REFUND_TIP CORRECT_TIP CORRECT_TIP REMOVE_COLA"
+  })
+  void a_refunded_tip_stays_refunded_whatever_changes_later(int start, String steps) {
+    agreed(start, steps);
+  }
+
   @Test
   void a_payment_at_the_door_is_not_returned_again_after_its_method_is_corrected() {
     agreed(
@@ -86,6 +97,10 @@ class MoneyStoriesTest {
     "10, ADD REMOVE_SOUP HAND_OVER_FOR_CASH REFUND_ADDED REMOVE_ADDED"
   })
   void the_rounding_of_cash_is_neither_left_due_nor_kept_back(int start, String steps) {
+    agreed(start, steps);
+  }
+
+  private static void agreed(int start, String steps) {
     agreed(
         Start.ALL.get(start), Stream.of(steps.split(" ")).map(Step::valueOf).toArray(Step[]::new));
   }

@@ -71,12 +71,17 @@ record Staff(StoryReplica replica, Facts facts, Books screen) {
       case CANCEL -> cancel();
       case REFUND_COLA, REFUND_ADDED ->
           refund(null, List.of(new RefundedLine(lineToRefund(dish), 1)), null);
+      case REFUND_TIP ->
+          correct(
+              new Correction.Refunding(
+                  null, REASON, null, null, Step.WRONG_TIP_PENCE, null, shown()));
       case REFUND_AMOUNT -> refund(facts.namedPence(), null, null);
       case REFUND_OTHER_WAY -> refund(facts.namedPence(), null, methodOf(step));
       case REFUND_OVERPAID -> refund(Math.max(1, order().balance().overpaidPence()), null, null);
       case REFUND_ALL -> refund(null, null, null);
       case REFUND_ALL_IN_CASH -> refund(null, null, PaymentMethod.CASH);
-      case CORRECT_PAYMENTS -> correctPayments(step);
+      case CORRECT_PAYMENTS -> correctPayments(step, 0);
+      case CORRECT_TIP -> correctPayments(step, Step.WRONG_TIP_PENCE);
       case VOID -> correct(new Correction.Voiding(REASON, shown()));
       case STRIPE_REFUND_FAILS -> {
         replica.endNewestStripeRefund(Refund.State.FAILED);
@@ -220,11 +225,15 @@ record Staff(StoryReplica replica, Facts facts, Books screen) {
     return correct(new Correction.Refunding(pence, REASON, lines, null, method, shown()));
   }
 
-  private boolean correctPayments(Step step) {
+  private boolean correctPayments(Step step, long lessTipPence) {
     long settled = facts.money().inPerson().stream().mapToLong(Money.Payment::pence).sum();
-    long pence = facts.money().rounded(facts.wayOf(step), settled);
+    long pence = facts.money().rounded(facts.wayOf(step), settled - lessTipPence);
+    // The page offers no tip that is more than the payment.
+    Long tipPence =
+        lessTipPence == 0 ? null : Math.min(pence, facts.food().tip().doorPence() - lessTipPence);
     return correct(
-        new Correction.OfPayments(List.of(new PaymentPart(methodOf(step), pence)), shown()));
+        new Correction.OfPayments(
+            List.of(new PaymentPart(methodOf(step), pence)), tipPence, shown()));
   }
 
   private boolean correct(Correction request) {

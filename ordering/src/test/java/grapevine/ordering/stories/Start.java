@@ -11,11 +11,18 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * How a story begins: with an accepted order for {@link #BASKET}. Cash is rounded to {@code
- * coinPence}, and {@code extra} is the dish that the customer may add.
+ * coinPence}, and {@code extra} is the dish that the customer may add. {@code tipPence} is paid
+ * online with the order.
  */
 @NullMarked
 record Start(
-    Channel channel, boolean isDelivery, Paying paying, long coinPence, Dish extra, Taxing taxing) {
+    Channel channel,
+    boolean isDelivery,
+    Paying paying,
+    long coinPence,
+    Dish extra,
+    Taxing taxing,
+    long tipPence) {
   enum Channel {
     COUNTER,
     TABLE,
@@ -59,7 +66,19 @@ record Start(
           new Start(Channel.COUNTER, false, Paying.CASH_AT_ONCE, 5, JUICE, Taxing.ONE_ADDED),
           new Start(Channel.WEBSITE, true, Paying.CARD_HOLD, 1, ROAST, Taxing.ONE_ADDED),
           new Start(Channel.COUNTER, false, Paying.PARTS_AT_ONCE, 1, JUICE, Taxing.TWO_ADDED),
-          new Start(Channel.WEBSITE, true, Paying.IDEAL, 5, ROAST, Taxing.TWO_ADDED));
+          new Start(Channel.WEBSITE, true, Paying.IDEAL, 5, ROAST, Taxing.TWO_ADDED),
+          new Start(Channel.WEBSITE, true, Paying.IDEAL, 1, JUICE, Taxing.INCLUDED, 2000),
+          new Start(Channel.WEBSITE, false, Paying.CARD_HOLD, 5, ROAST, Taxing.ONE_ADDED, 2000));
+
+  Start(
+      Channel channel,
+      boolean isDelivery,
+      Paying paying,
+      long coinPence,
+      Dish extra,
+      Taxing taxing) {
+    this(channel, isDelivery, paying, coinPence, extra, taxing, 0);
+  }
 
   Start(Channel channel, boolean isDelivery, Paying paying, long coinPence, Dish extra) {
     this(channel, isDelivery, paying, coinPence, extra, Taxing.INCLUDED);
@@ -82,12 +101,13 @@ record Start(
 
   @Override
   public String toString() {
-    return "%s %s, %s%s, tax %s"
+    return "%s %s, %s%s%s, tax %s"
         .formatted(
             channel,
             isDelivery ? "delivery" : "collection",
             paying,
             coinPence > 1 ? ", cash rounded" : "",
+            tipPence > 0 ? ", with a tip" : "",
             taxing);
   }
 }

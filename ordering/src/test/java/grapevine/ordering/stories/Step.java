@@ -25,6 +25,7 @@ enum Step {
   CANCEL,
   REFUND_COLA,
   REFUND_ADDED,
+  REFUND_TIP,
   REFUND_AMOUNT,
   /** The same amount, but in cash, or by card if the oldest payment is cash. */
   REFUND_OTHER_WAY,
@@ -33,6 +34,8 @@ enum Step {
   REFUND_ALL_IN_CASH,
   /** All that was paid in person was really paid by card, or in cash if none of it is cash. */
   CORRECT_PAYMENTS,
+  /** The same, but the tip at the door was lower, and so was the payment. */
+  CORRECT_TIP,
   VOID,
   /** The newest refund at Stripe fails. */
   STRIPE_REFUND_FAILS,
@@ -41,6 +44,10 @@ enum Step {
   REPAY_IN_CASH;
 
   static final long TIP_PENCE = 100;
+
+  /** What a refund or a correction takes off a tip. */
+  static final long WRONG_TIP_PENCE = 42;
+
   static final long SHORTFALL_PENCE = 100;
 
   static final long REFUND_PENCE = 203;

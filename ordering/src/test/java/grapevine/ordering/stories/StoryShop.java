@@ -169,7 +169,8 @@ final class StoryShop {
         start.channel() == Start.Channel.WEBSITE
             ? Channel.ONLINE
             : Channel.valueOf(start.channel().name());
-    QuoteRequest basket = new QuoteRequest(RESTAURANT, service, postcode, lines, null, 0, null);
+    QuoteRequest basket =
+        new QuoteRequest(RESTAURANT, service, postcode, lines, null, start.tipPence(), null);
     OrderQuery.PreparedOrder prepared =
         replica.ask(
             new OrderQuery.PrepareOrder(

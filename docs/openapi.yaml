@@ -11821,7 +11821,7 @@ components:
         tipPence: {type: integer}
         overpaidPence: {type: integer, description: 'Money that was never due, and so has no tax'}
         roundingPence: {type: integer,
-          description: 'The part of `overpaidPence` that was added to make whole coins of a rest or an overpayment. Absent if nothing was'}
+          description: 'The part of `overpaidPence` that was added to make whole coins of a rest, a tip or an overpayment. Absent if nothing was'}
         taxes: {$ref: '#/components/schemas/TaxAmounts', description: 'They are part of `taxPence`. Absent if there are none'}
     RefundRequest:
       type: object

@@ -58,7 +58,8 @@ export function creditNotePaper(note, receipt, back, heading = 'h1') {
     note.lines.length > 0 && h('table', {id: 'goods'}, h('thead', {}, h('tr', {}, h('th', {}, t('Items refunded')))),
       h('tbody', {}, note.lines.map(line => h('tr', {}, h('td', {}, dishText(line)))))),
     note.rates.length > 0 && vatTable(note), addedTaxTable(note.taxes),
-    h('table', {id: 'sums'}, h('tbody', {}, overpaid !== 0 && sum(t('Overpayment returned, outside {{tax}}', TAX), overpaid),
+    h('table', {id: 'sums'}, h('tbody', {}, note.rates.length === 0 && note.tipPence !== 0 && sum(t('Tip'), note.tipPence),
+      overpaid !== 0 && sum(t('Overpayment returned, outside {{tax}}', TAX), overpaid),
       rounding !== 0 && sum(t('Cash rounding'), rounding), sum(t('Total credited'), note.totalPence, {class: 'total'}))),
     h('p', {}, outcome(note)), actions(back));
 }

@@ -35,8 +35,8 @@ import java.util.Optional;
  * @param reason null if the refund was made at the provider, and without a refund
  * @param lines empty for a refund by amount
  * @param overpaidPence the part that returns money which was never due, and so has no tax
- * @param roundingPence the part of that which is the rounding of a {@link Transfer}; null if none
- *     is
+ * @param roundingPence the part of that which is the rounding of a {@link Transfer} or of a
+ *     refunded tip; null if none is
  * @param taxes as in {@link LedgerAmounts}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -89,7 +89,11 @@ public record CreditNote(
               .findFirst();
       LedgerAmounts amounts = new LedgerAmounts.Sum().sell(credit.sales()).amounts();
       long atMillis = issuedMillis(ledger, entry);
-      long roundingPence = -Transfer.sumOfRounding(entry.transfers());
+      // A refund of the tip returns no overpayment, so all of its rest is rounding.
+      long roundingPence =
+          refundId != null && credit.tipPence() != null
+              ? credit.pence() - amounts.grossPence()
+              : -Transfer.sumOfRounding(entry.transfers());
       notes.add(
           new CreditNote(
               ReceiptNumbers.ofCreditNote(placed, credit.number()),

@@ -103,6 +103,7 @@ class RefundedTipsTest {
     oak.send(id, "refunds", tip(1798));
 
     assertSettled(id, FOOD, 202, "CASH 1200");
+    assertThat(oak.read(id, "/credit-notes").at("/items/0/roundingPence").asInt()).isEqualTo(2);
   }
 
   @Test

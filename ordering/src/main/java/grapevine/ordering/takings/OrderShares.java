@@ -12,6 +12,7 @@ import grapevine.ordering.offers.AppliedOffer;
 import grapevine.ordering.orders.OrderAccount;
 import grapevine.ordering.orders.OrderContents;
 import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.payments.Refund;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongPredicate;
@@ -45,7 +46,10 @@ final class OrderShares {
    * What the books count as returned of the online payment, although Stripe has not returned it.
    * Negative while Stripe has returned more than a manager has explained.
    */
-  private long onlineWithheldPence;
+  private long unreturnedPence;
+
+  /** The part of that whose refund has failed at Stripe, which staff cannot make up. */
+  private long failedPence;
 
   /** The most that was ever sold. */
   private long mostFoodPence;
@@ -98,14 +102,19 @@ final class OrderShares {
   private void post(Entry entry) {
     long foodBefore = foodPence + keptFoodPence;
     long serviceFeeBefore = serviceFeePence + keptServiceFeePence;
-    long withheldBefore = Math.max(0, onlineWithheldPence);
+    long withheldBefore = withheldPence();
+    long unreturnedBefore = unreturnedPence;
     postTransfers(entry);
+    long changePence = unreturnedPence - unreturnedBefore;
+    if (changePence < 0 || isFailure(entry)) {
+      failedPence = Math.max(0, failedPence + changePence);
+    }
     if (entry.kind() != EntryKind.CASH_ROUNDING) {
       postSales(entry);
     }
     mostFoodPence = Math.max(mostFoodPence, foodPence);
     mostServiceFeePence = Math.max(mostServiceFeePence, serviceFeePence);
-    long withheldPence = Math.max(0, onlineWithheldPence);
+    long withheldPence = withheldPence();
     // What is sold again is not shared twice, and neither is what Stripe has returned after all.
     keptServiceFeePence =
         Math.min(
@@ -126,6 +135,21 @@ final class OrderShares {
     }
   }
 
+  /** What only the restaurant's staff say that they have returned of the online payment. */
+  private long withheldPence() {
+    return Math.max(0, unreturnedPence - failedPence);
+  }
+
+  /** A refund that was cancelled has the same kind of entry, but the owner can cause that. */
+  private boolean isFailure(Entry entry) {
+    return entry.kind() == EntryKind.REFUND_FAILED
+        && ledger.order().paying().refunds().stream()
+            .noneMatch(
+                it ->
+                    it.id().equals(entry.cause().refundId())
+                        && it.state() == Refund.State.CANCELLED);
+  }
+
   private void postTransfers(Entry entry) {
     boolean isRefund = !NO_REFUNDS.contains(entry.kind());
     for (Transfer transfer : entry.transfers()) {
@@ -133,7 +157,7 @@ final class OrderShares {
       paidPence += pence;
       if (transfer.payment() == ReportedPaymentMethod.ONLINE
           && transfer.method() != ReportedPaymentMethod.ONLINE) {
-        onlineWithheldPence -= transfer.settledPence();
+        unreturnedPence -= transfer.settledPence();
       }
       if (isRefund) {
         refundedPence -= pence;

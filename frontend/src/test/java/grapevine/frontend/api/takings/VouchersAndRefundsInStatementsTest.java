@@ -20,6 +20,8 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The operator takes 10 % and 0.20 for each order, and pays for its own vouchers. */
 @NullMarked
@@ -150,17 +152,17 @@ class VouchersAndRefundsInStatementsTest {
     assertThat(shares("/commission/owedPence", "/paidPence")).containsExactly(124, 0);
   }
 
-  @Test
-  void a_refund_that_fails_at_stripe_keeps_its_commission() {
+  @ParameterizedTest
+  @CsvSource({"FAILED, 0", "CANCELLED, 124"})
+  void a_failed_refund_returns_its_commission_and_a_cancelled_one_does_not(
+      Refund.State end, int commission) {
     String id = delivered(basket("ONLINE"));
     refund(id, "");
     ProviderStatus status = payments.statement(id);
-    payments
-        .provider()
-        .endRefund(status.checkoutId(), status.refunds().get(0).id(), Refund.State.FAILED);
+    payments.provider().endRefund(status.checkoutId(), status.refunds().get(0).id(), end);
     payments.ask(id);
 
-    assertThat(shares("/commission/owedPence", "/refunds/pence")).containsExactly(124, 0);
+    assertThat(shares("/commission/owedPence", "/refunds/pence")).containsExactly(commission, 0);
   }
 
   private ObjectNode basket(String method) {

@@ -320,7 +320,13 @@ record Facts(
   }
 
   private Verdict verdictOnCorrectingTip() {
-    if (food.tip().doorPence() < Step.WRONG_TIP_PENCE || money.inPerson().isEmpty()) {
+    long tipPence = food.tip().doorPence() - Step.WRONG_TIP_PENCE;
+    long paidPence =
+        money.inPerson().stream().mapToLong(Payment::pence).sum() - Step.WRONG_TIP_PENCE;
+    // A tip is a part of the payment, also after that is rounded.
+    if (tipPence < 0
+        || paidPence < 0
+        || tipPence > money.rounded(wayOf(Step.CORRECT_TIP), paidPence)) {
       return Verdict.IMPOSSIBLE;
     }
     if (food.tipPence() < Step.WRONG_TIP_PENCE) {

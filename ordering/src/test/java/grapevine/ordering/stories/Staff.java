@@ -228,9 +228,7 @@ record Staff(StoryReplica replica, Facts facts, Books screen) {
   private boolean correctPayments(Step step, long lessTipPence) {
     long settled = facts.money().inPerson().stream().mapToLong(Money.Payment::pence).sum();
     long pence = facts.money().rounded(facts.wayOf(step), settled - lessTipPence);
-    // The page offers no tip that is more than the payment.
-    Long tipPence =
-        lessTipPence == 0 ? null : Math.min(pence, facts.food().tip().doorPence() - lessTipPence);
+    Long tipPence = lessTipPence == 0 ? null : facts.food().tip().doorPence() - lessTipPence;
     return correct(
         new Correction.OfPayments(
             List.of(new PaymentPart(methodOf(step), pence)), tipPence, shown()));

@@ -11784,14 +11784,14 @@ components:
       additionalProperties: false
       description: >-
         `totalPence` is the sum of the `rates`, `unratedPence`, `tipPence` and `overpaidPence`. A correction that only moves earlier refunds to other
-        rates has a note with a total of 0, and without `refundId` and `state`. If a refund is cancelled, its note stays, and a note with negative
-        amounts and without those two fields reverses it.
+        rates has a note with a total of 0, and without `refundId` and `state`. A note whose refund was not made stays, with the state STOPPED. A
+        settlement can reverse it, in full (CANCELLED) or in part, by a note with negative amounts.
       required: [number, orderId, at, day, seller, lines, totalPence, taxPence, rates, unratedPence, tipPence, overpaidPence]
       properties:
         number: {$ref: '#/components/schemas/ReceiptNumber'}
         orderId: {$ref: '#/components/schemas/Id'}
         refundId: {$ref: '#/components/schemas/Id'}
-        state: {enum: [WANTED, PENDING, DONE, FAILED, BY_HAND, CANCELLED]}
+        state: {enum: [WANTED, PENDING, DONE, FAILED, BY_HAND, CANCELLED, STOPPED]}
         reverses: {type: string, description: The number of the credit note that this one reverses}
         at: {$ref: '#/components/schemas/Time'}
         day: {type: string, format: date, description: "The business day on which it was issued. The refund counts on that day, or on its order's if that is later"}
@@ -11892,7 +11892,7 @@ components:
       properties:
         soldPence: {$ref: '#/components/schemas/Pence', description: The order's price afterwards}
         refundPence: {$ref: '#/components/schemas/Pence', description: What goes back to the customer now}
-        duePence: {$ref: '#/components/schemas/Pence', description: What the customer still has to pay afterwards}
+        duePence: {type: integer, description: What the customer still has to pay afterwards. Negative if staff have to give back money from the door}
     PaymentSettlement:
       type: object
       description: A choice, with the way that its refund goes back
@@ -11901,19 +11901,20 @@ components:
       properties:
         soldPence: {$ref: '#/components/schemas/Pence'}
         refundPence: {$ref: '#/components/schemas/Pence'}
-        duePence: {$ref: '#/components/schemas/Pence'}
+        duePence: {type: integer}
         method: {enum: [ONLINE, CASH, CARD_AT_DOOR, null],
           description: 'ONLINE sends the refund through Stripe. The others record that staff have paid it. Leave it out for a bank transfer'}
     SettlementOffer:
       type: object
       additionalProperties: false
-      required: [soldPence, paidPence, givenBackPence, owedPence, refunds, choices]
+      required: [soldPence, paidPence, givenBackPence, disputedPence, owedPence, refunds, choices]
       properties:
         currency: {$ref: '#/components/schemas/Currency'}
         soldPence: {$ref: '#/components/schemas/Pence', description: The price in the books}
         paidPence: {$ref: '#/components/schemas/Pence', description: 'All payments, before any refund'}
         givenBackPence: {$ref: '#/components/schemas/Pence', description: 'What has really gone back, or is under way'}
         owedPence: {type: integer, description: What the refunds in the books exceed that by. It can be negative}
+        disputedPence: {$ref: '#/components/schemas/Pence', description: "What the customer's bank has taken back. It is not given back again"}
         refunds: {type: array, items: {$ref: '#/components/schemas/Refund'}}
         choices: {type: array, items: {$ref: '#/components/schemas/SettlementChoice'},
           description: The most likely first. Empty if nothing waits to be settled}

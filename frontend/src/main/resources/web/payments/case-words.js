@@ -47,9 +47,8 @@ const WORDS = {
     words && !words.startsWith('warning_') ? t('The customer has also disputed the payment. Do not repay them while the dispute is open, or if the bank has returned the money.')
       : words ? t('The customer’s bank has also opened an inquiry. Answer it in the Stripe Dashboard before you repay the customer another way.')
         : t('Ring the customer and refund them another way.')],
-  SURPRISE: ({words}) => [t('Stripe’s refunds for this order differ from yours.'),
-    [t('Choose what that means for the price. Until then, nothing goes back automatically.'),
-      words && !words.startsWith('warning_') && t('The customer has also disputed the payment. Do not repay them while the dispute is open, or if the bank has returned the money.')].filter(Boolean).join(' ')],
+  SURPRISE: () => [t('Stripe’s refunds for this order differ from yours.'),
+    t('Choose what that means for the price. Until then, nothing goes back automatically.')],
   REFUND_STOPPED: ({pence}) => [t('A refund of {{amount}} was not made.', {amount: money(pence)}),
     t('Either Stripe already had a refund that was missing from our records, or the payment was never captured. Before you refund again, check what has gone back since, including automatic refunds.')],
   REFUND_PENDING: ({pence}) => [t('A refund of {{amount}} is waiting, because the Stripe account’s available balance is too low.', {amount: money(pence)}),

@@ -13,7 +13,7 @@ import {t} from '../shared/i18n.js';
 /** @param {Offer} offer */
 function difference({owedPence}) {
   if (owedPence === 0) {
-    return t('The customer has received just what your refunds add up to. Check that the price is right.');
+    return t('The customer has received just what your refunds add up to. If they should get more back, choose another price.');
   }
   const amount = money(Math.abs(owedPence));
   return owedPence > 0
@@ -31,7 +31,12 @@ function priceWords(offer, {soldPence}) {
 }
 
 /** @param {Choice} choice */
-const dueWords = ({duePence}) => duePence > 0 && t('The customer still has to pay {{amount}}.', {amount: money(duePence)});
+function dueWords({duePence}) {
+  const amount = money(Math.abs(duePence));
+  return duePence < 0
+    ? t('Then refund {{amount}} of the money from the door, on the order’s page.', {amount})
+    : duePence > 0 && t('The customer still has to pay {{amount}}.', {amount});
+}
 
 /** @param {Choice} choice */
 function moneyWords(choice) {
@@ -122,6 +127,9 @@ export function surprisePanel(orderId, story, details = () => null) {
       [t('Paid by the customer'), offer.paidPence],
       [t('Given back'), offer.givenBackPence],
     ];
+    if (offer.disputedPence > 0) {
+      sums.push([t('Taken back by the customer’s bank'), offer.disputedPence]);
+    }
     const excessPence = offer.givenBackPence - offer.paidPence;
     const choices = offer.choices.map(choice =>
       button([priceWords(offer, choice), ' ', h('span', {}, moneyWords(choice))], () => settle(offer, choice), {'data-do': 'settle'}),

@@ -10,7 +10,7 @@ import {addedTaxTable, vatTable} from './tables.js';
 const TAX = {tax: taxName()};
 const TITLES = {ORDER_SUMMARY: t('Order summary'), RECEIPT: t('Receipt'), VAT_RECEIPT: capital(t('{{tax}} receipt', TAX))};
 const REFUNDS = {DONE: t('Refunded'), BY_HAND: t('Refunded directly by the restaurant'), FAILED: t('Refund failed, still owed'),
-  CANCELLED: t('Refund cancelled. A later note reverses this one')};
+  CANCELLED: t('Refund cancelled. A later note reverses this one'), STOPPED: t('This refund was not made. The receipt lists what has gone back')};
 /** With more rows than this, the print is smaller. */
 const ROWS_IN_LARGE_PRINT = 18;
 
@@ -64,9 +64,12 @@ export function creditNotePaper(note, receipt, back, heading = 'h1') {
     h('p', {}, outcome(note)), actions(back));
 }
 
-function outcome({state, reverses}) {
+function outcome({state, reverses, totalPence}) {
+  if (totalPence < 0 && !reverses) {
+    return t('This takes back a part of the earlier credit notes.');
+  }
   if (reverses) {
-    return t('This reverses credit note {{number}}, because its refund was cancelled.', {number: reverses});
+    return t('This takes back the amounts above of credit note {{number}}, because its refund was not made.', {number: reverses});
   }
   return state ? `${REFUNDS[state] ?? t('Refund on its way')}.` : t('A correction has moved earlier refunds to other {{tax}} rates. No money is due.', TAX);
 }

@@ -289,7 +289,7 @@ public class PostingRules {
    *
    * @param pence what the provider has paid less than was expected; negative if it has paid more
    */
-  public void differ(Cause cause, long pence) {
+  public void postDifference(Cause cause, long pence) {
     EntryKind kind = pence > 0 ? EntryKind.REFUND_FAILED : EntryKind.REFUND_UNEXPLAINED;
     move(cause, kind, ONLINE, UNPAID, pence);
   }

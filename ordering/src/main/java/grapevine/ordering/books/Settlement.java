@@ -23,15 +23,18 @@ public final class Settlement {
   /**
    * @param soldPence the order's price
    * @param refundPence what goes back to the customer now
-   * @param duePence what the customer still has to pay
+   * @param duePence what the customer still has to pay. Negative if staff have to give back money
+   *     from the door
    */
   public record Outcome(long soldPence, long refundPence, long duePence) {}
 
   private final PostingRules rules;
   private final Account account;
 
+  private final long disputedPence;
+
   /** The credit notes that a higher price withdraws, in full or in part. */
-  private final List<Credit> withdrawn = new ArrayList<>();
+  private final List<Credit> reversedNotes = new ArrayList<>();
 
   /** What those notes had refunded as a tip, and is sold again. */
   private long withdrawnTipPence;
@@ -40,9 +43,12 @@ public final class Settlement {
 
   /**
    * @param unpaidRefunds the ids of the refunds that the provider has not paid
+   * @param disputedPence what the customer's bank has taken back, which is not paid out again
    * @param pricePence is cut to the price of what the order contains
    */
-  public Settlement(PostingRules rules, Set<String> unpaidRefunds, long pricePence) {
+  public Settlement(
+      PostingRules rules, Set<String> unpaidRefunds, long disputedPence, long pricePence) {
+    this.disputedPence = disputedPence;
     this.rules = rules;
     account = rules.account();
     SaleParts before = account.sold();
@@ -56,7 +62,7 @@ public final class Settlement {
       if (back.totalPence() > 0) {
         wanted = wanted.plus(back);
         Credit note = Objects.requireNonNull(refund.credit());
-        withdrawn.add(note);
+        reversedNotes.add(note);
         withdrawnTipPence += Math.min(note.namedTipPence(), back.tip().totalPence());
         PostingRules.countPortions(refundedPortions, note.lines(), -1);
       }
@@ -70,33 +76,48 @@ public final class Settlement {
   }
 
   public Outcome outcome() {
-    long openPence = sold.totalPence() - Math.max(0, rules.paidPence(account.owedPence()));
-    long onlinePence = account.leftOf(ONLINE) + account.owedPence();
+    long surplusPence = surplusPence();
     return new Outcome(
-        sold.totalPence(), rules.onlineShareOf(-openPence, onlinePence), Math.max(0, openPence));
+        sold.totalPence(),
+        Math.max(0, surplusPence - disputedPence),
+        openPence(account.owedPence() - surplusPence));
+  }
+
+  /** What the customer has really paid online beyond the new price. */
+  private long surplusPence() {
+    return rules.onlineShareOf(
+        -openPence(account.owedPence()), account.leftOf(ONLINE) + account.owedPence());
+  }
+
+  private long openPence(long moreOnlinePence) {
+    return sold.totalPence() - Math.max(0, rules.paidPence(moreOnlinePence));
   }
 
   /**
    * Earlier credit notes stand for the money that is paid again, so the new note has only the rest.
+   * What is newly due gets no note. What a dispute covers stays owed, because the bank can still
+   * return it.
    *
    * @param method how the money goes back
    */
   public Entry entry(Cause cause, ReportedPaymentMethod method) {
-    long refundPence = outcome().refundPence();
+    Outcome outcome = outcome();
+    long coveredPence = surplusPence() - outcome.refundPence;
     List<Transfer> transfers =
         Stream.of(
-                Transfer.returning(ONLINE, UNPAID, -account.owedPence()),
-                Transfer.returning(ONLINE, method, refundPence))
+                Transfer.returning(ONLINE, UNPAID, coveredPence - account.owedPence()),
+                Transfer.returning(ONLINE, method, outcome.refundPence))
             .filter(it -> it.pence() != 0)
             .toList();
     SaleParts offSale = account.sold().minus(sold);
-    long pence = refundPence - account.owedPence();
+    long newlyDuePence = Math.max(0, outcome.duePence - Math.max(0, rules.openPence()));
+    long pence = surplusPence() - account.owedPence() - newlyDuePence;
     Credit note =
         rules.credit(
             pence,
-            withdrawn.stream().flatMap(it -> it.lines().stream()).toList(),
+            reversedNotes.stream().flatMap(it -> it.lines().stream()).toList(),
             rules.credited(offSale, pence),
-            withdrawn.isEmpty() ? null : withdrawn.get(0).number());
+            reversedNotes.isEmpty() ? null : reversedNotes.get(0).number());
     List<Sale> sales = account.sold().postings(offSale.negated());
     boolean needsNote = pence != 0 || !sales.isEmpty();
     return new Entry(

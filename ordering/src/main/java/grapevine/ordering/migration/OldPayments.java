@@ -29,8 +29,8 @@ public final class OldPayments {
       return stored;
     }
     Payment payment = stored.with(stored.refunds(), Payment.Surprises.NONE);
-    return mayBeGuessed(stored) && isGuessed(stored, MoneyJournal.in(state, stored.orderId()))
-        ? payment.surprised()
+    return isOldWithRefunds(stored) && isGuessed(stored, MoneyJournal.in(state, stored.orderId()))
+        ? payment.withOpenSurprise()
         : payment;
   }
 
@@ -40,8 +40,10 @@ public final class OldPayments {
         || known.filter(it -> it.checkout() != null && !it.hasAccountRule()).isEmpty();
   }
 
-  /** Whether an update of this record could find a surprise in its history. */
-  public static boolean mayBeGuessed(Payment payment) {
+  /**
+   * Only such a record can be {@linkplain #isGuessed guessed}, so no other needs its journal read.
+   */
+  public static boolean isOldWithRefunds(Payment payment) {
     return payment.surprises() == null
         && payment.checkout() != null
         && !payment.refunds().isEmpty();
@@ -97,7 +99,7 @@ public final class OldPayments {
   /**
    * Whether a refund was reversed or made twice, or was made in the dashboard beside a failed one.
    */
-  private static boolean isGuessed(Payment payment, MoneyJournal journal) {
+  public static boolean isGuessed(Payment payment, MoneyJournal journal) {
     Map<String, Long> amounts = new HashMap<>();
     boolean hasChanged = false;
     for (Item item : journal.items()) {

@@ -706,7 +706,7 @@ public final class OrderAccount {
     Transfer transfer = transferOf(item);
     refunds.put(item.id(), transfer);
     if (item.kind() == MoneyJournal.Kind.DIFFERED) {
-      rules.differ(cause, item.pence());
+      rules.postDifference(cause, item.pence());
     } else if (item.kind() == MoneyJournal.Kind.REPAID) {
       rules.repay(cause, transfer.method(), item.pence());
     } else if (item.isAutomaticRefund()) {
@@ -730,7 +730,7 @@ public final class OrderAccount {
    */
   long coveredOnlinePence() {
     Payment payment = paying.book();
-    if (payment.surprises() == null || payment.surprises().equals(Payment.Surprises.NONE)) {
+    if (!payment.hasHadSurprise()) {
       return payment.coveredPence();
     }
     long neededPence =

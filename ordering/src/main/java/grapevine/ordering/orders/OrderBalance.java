@@ -7,6 +7,7 @@ import grapevine.ordering.books.RefundAllocation;
 import grapevine.ordering.books.SaleParts;
 import grapevine.ordering.books.Transfer;
 import grapevine.ordering.migration.ReleasedPaymentSync;
+import grapevine.ordering.payments.Payment;
 import grapevine.ordering.payments.Refund;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,7 @@ record OrderBalance(OrderAccount order, PostingRules rules) {
         rules.refundablePence(),
         sum(refunds, Refund.State.DONE) + sum(refunds, Refund.State.BY_HAND),
         sum(refunds, Refund.State.WANTED) + sum(refunds, Refund.State.PENDING),
-        Math.max(0, rules.account().owedPence()),
+        owedPence(),
         ways);
   }
 
@@ -55,6 +56,13 @@ record OrderBalance(OrderAccount order, PostingRules rules) {
         order.journal().items().size(),
         feePence > 0 ? feePence : null,
         tipPence > 0 ? tipPence : null);
+  }
+
+  /** After a surprise, what a bank has taken back counts towards the debt. */
+  private long owedPence() {
+    Payment payment = order.paying().book();
+    long coveredPence = payment != null && payment.hasHadSurprise() ? payment.disputedPence() : 0;
+    return Math.max(0, rules.account().owedPence() - coveredPence);
   }
 
   /** What goes back for an overpayment. */

@@ -113,6 +113,12 @@ public record OrderEventSendState(
       events.add(WebhookEvent.of(EventType.PAYMENT_RELEASED, "", 0));
     }
     for (Refund refund : paymentRecord.refunds()) {
+      boolean isHeldBack =
+          refund.state() == Refund.State.CANCELLED && !paymentRecord.statement().has(refund);
+      if (isHeldBack && refund.hasNoOrderEvent()) {
+        // Nobody has heard of it.
+        continue;
+      }
       if (isMadeWithoutRow(refund)) {
         events.add(WebhookEvent.of(EventType.REFUND, refund.id(), refund.atMillis()));
       }
@@ -129,6 +135,6 @@ public record OrderEventSendState(
   private static boolean isMadeWithoutRow(Refund refund) {
     boolean isMade =
         refund.state() != Refund.State.WANTED && refund.state() != Refund.State.STOPPED;
-    return isMade && refund.lacksEvent();
+    return isMade && refund.hasNoOrderEvent();
   }
 }

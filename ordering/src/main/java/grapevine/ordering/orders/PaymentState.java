@@ -133,6 +133,10 @@ public record PaymentState(
     return book != null && book.followsAccount();
   }
 
+  long disputedPence() {
+    return book == null ? 0 : book.disputedPence();
+  }
+
   /** As {@link Payment#isUnsettled}. */
   public boolean isUnsettled() {
     return book != null && book.isUnsettled();

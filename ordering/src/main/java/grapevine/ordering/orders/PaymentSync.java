@@ -43,8 +43,8 @@ record PaymentSync(OrderAccount order) {
       hash = mix(mix(hash, refund.pence()), refund.countedPence());
     }
     // A settlement lets automatic refunds go on.
-    int settled = payment.surprises() == null ? 0 : payment.surprises().settled();
-    return settled == 0 ? hash : mix(hash, settled);
+    int settlements = payment.surprises() == null ? 0 : payment.surprises().settlements();
+    return settlements == 0 ? hash : mix(hash, settlements);
   }
 
   SyncPaymentWithAccount update(long nowMillis) {

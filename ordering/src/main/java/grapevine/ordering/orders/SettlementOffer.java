@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param paidPence all payments, before any refund
  * @param givenBackPence what has really gone back, or is under way
  * @param owedPence what the refunds in the books exceed that by. It can be negative
+ * @param disputedPence what the customer's bank has taken back
  * @param choices the most likely first. Empty if nothing waits to be settled
  * @param test true for a test order; else null
  */
@@ -23,6 +24,7 @@ public record SettlementOffer(
     long paidPence,
     long givenBackPence,
     long owedPence,
+    long disputedPence,
     List<OrderPayment.Refunded> refunds,
     List<Settlement.Outcome> choices,
     @Nullable Boolean test) {}

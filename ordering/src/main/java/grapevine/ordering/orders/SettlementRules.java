@@ -52,7 +52,8 @@ public record SettlementRules(OrderAccount order) {
       return List.of(
           samePrice, at(soldPence + Math.min(owedPence, samePrice.outcome().refundPence())));
     }
-    long newlyDuePence = samePrice.outcome().duePence() - Math.max(0, order.rules().openPence());
+    long newlyDuePence =
+        Math.max(0, samePrice.outcome().duePence()) - Math.max(0, order.rules().openPence());
     return List.of(at(soldPence - newlyDuePence), samePrice);
   }
 
@@ -62,7 +63,7 @@ public record SettlementRules(OrderAccount order) {
             .filter(it -> it.state() == Refund.State.CANCELLED)
             .map(Refund::id)
             .collect(Collectors.toSet());
-    return new Settlement(order.rules(), unpaid, soldPence);
+    return new Settlement(order.rules(), unpaid, order.paying().disputedPence(), soldPence);
   }
 
   private SettlementOffer offer(List<Settlement> choices) {
@@ -74,6 +75,7 @@ public record SettlementRules(OrderAccount order) {
         paidPence,
         paidPence - leftPence - account.owedPence(),
         account.owedPence(),
+        order.paying().disputedPence(),
         OrderPayment.refundsOf(order),
         choices.stream().map(Settlement::outcome).distinct().toList(),
         order.placed().isTest() ? true : null);

@@ -57,9 +57,9 @@ public record Payment(
    * A surprise is a report of the provider whose meaning only a person knows.
    *
    * @param open whether one waits for a manager
-   * @param settled how often a manager has settled one
+   * @param settlements how often a manager has settled one
    */
-  public record Surprises(boolean open, int settled) {
+  public record Surprises(boolean open, int settlements) {
     public static final Surprises NONE = new Surprises(false, 0);
   }
 
@@ -94,6 +94,10 @@ public record Payment(
   @JsonIgnore
   public boolean isUnsettled() {
     return surprises != null && surprises.open;
+  }
+
+  public boolean hasHadSurprise() {
+    return surprises != null && !surprises.equals(Surprises.NONE);
   }
 
   /**
@@ -247,12 +251,12 @@ public record Payment(
   }
 
   /** From now on, nobody is asked to repay a single refund. The settlement pays what is owed. */
-  public Payment surprised() {
+  public Payment withOpenSurprise() {
     return with(
         refunds.stream()
             .map(it -> it.state() == Refund.State.FAILED ? it.in(Refund.State.CANCELLED) : it)
             .toList(),
-        new Surprises(true, surprises.settled));
+        new Surprises(true, surprises.settlements));
   }
 
   public Payment plus(Refund refund) {

@@ -108,7 +108,7 @@ public record PaymentIssue(Kind kind, String about, long pence, String words, To
     if (paymentRecord.surprises() == null) {
       cases.addAll(OldPayments.overlapsOf(paymentRecord));
     } else if (paymentRecord.isUnsettled()) {
-      cases.add(new PaymentIssue(Kind.SURPRISE, null, 0, disputed));
+      cases.add(new PaymentIssue(Kind.SURPRISE, null, 0, null));
     }
     if (said != null) {
       said.refunds().stream()

@@ -146,7 +146,7 @@ public record PaymentRules(ForcedState state) {
     if (before == null || !MoneyJournal.hasVersion(settle.version(), settle.orderId(), state)) {
       return new ForcedResult.AccountChanged();
     }
-    int number = before.surprises().settled() + 1;
+    int number = before.surprises().settlements() + 1;
     Payment after = before.with(before.refunds(), new Payment.Surprises(false, number));
     Refund refund = settle.refund();
     Cause cause = new Cause(settle.atMillis(), List.of(), settle.seen(), settle.method());

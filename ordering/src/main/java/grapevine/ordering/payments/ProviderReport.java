@@ -27,7 +27,8 @@ record ProviderReport(Payment payment, List<Item> items) {
    * @param before null if the record did not know it
    */
   private record Difference(@Nullable Refund before, Refund now, boolean isFromDashboard) {
-    long unpaidPence() {
+    /** What the provider pays less than was expected. */
+    long missingPence() {
       return (before == null ? 0 : before.sentPence()) - now.sentPence();
     }
   }
@@ -56,18 +57,22 @@ record ProviderReport(Payment payment, List<Item> items) {
     differences.forEach(it -> refunds.put(it.now.id(), it.now));
     Payment after = before.told(report).with(List.copyOf(refunds.values()));
     MoneyJournal.Cause cause = new MoneyJournal.Cause(report.atMillis(), report.seen());
-    boolean isLone = differences.size() == 1 && before.surprises().equals(Payment.Surprises.NONE);
-    if (isLone && isPlainRefund(differences.get(0), after)) {
+    boolean isLone = differences.size() == 1 && !before.hasHadSurprise();
+    if (isLone && isPlainRefund(differences.get(0), before)) {
       Refund refund = differences.get(0).now;
       return new ProviderReport(
           after, List.of(cause.item(Kind.REFUNDED, refund.id(), refund.pence())));
     }
+    // A settlement may have counted on the money that the bank has now returned.
+    boolean hasLostCover =
+        before.hasHadSurprise() && after.disputedPence() < before.disputedPence();
     boolean isPlain =
-        differences.isEmpty() || (isLone && isPlainFailure(differences.get(0), after));
+        (differences.isEmpty() && !hasLostCover)
+            || (isLone && isPlainFailure(differences.get(0), after));
     return new ProviderReport(
-        isPlain ? after : after.surprised(),
+        isPlain ? after : after.withOpenSurprise(),
         differences.stream()
-            .map(it -> cause.item(Kind.DIFFERED, it.now.id(), it.unpaidPence()))
+            .map(it -> cause.item(Kind.DIFFERED, it.now.id(), it.missingPence()))
             .toList());
   }
 
@@ -89,17 +94,21 @@ record ProviderReport(Payment payment, List<Item> items) {
     return unmade;
   }
 
-  /** Beside a refund that staff owe or have paid themselves, it could be meant as the same one. */
+  /**
+   * Beside a refund that waits, or that staff owe or have paid themselves, it could be meant as the
+   * same one.
+   */
   private static boolean isPlainRefund(Difference found, Payment payment) {
     return found.before == null
         && found.isFromDashboard
         && found.now.isMade()
-        && hasNoOther(found.now, payment, Set.of(State.WANTED, State.FAILED, State.BY_HAND));
+        && hasNoOther(
+            found.now, payment, Set.of(State.WANTED, State.PENDING, State.FAILED, State.BY_HAND));
   }
 
   private static boolean isPlainFailure(Difference found, Payment payment) {
     return found.now.state() == State.FAILED
-        && found.unpaidPence() == found.now.pence()
+        && found.missingPence() == found.now.pence()
         && hasNoOther(found.now, payment, Set.of(State.WANTED, State.FAILED));
   }
 

@@ -164,7 +164,13 @@ public record Reconciler(PaymentProvider provider) implements ActionPerformer {
       List<Row> rows = books();
       rows.stream()
           .map(Row::book)
-          .filter(OldPayments::mayBeGuessed)
+          .filter(OldPayments::isOldWithRefunds)
+          .filter(
+              book ->
+                  OldPayments.isGuessed(
+                      book,
+                      MoneyJournal.of(
+                          fact(MoneyJournal.key(book.orderId()), MoneyJournal.class), book)))
           .forEach(
               book ->
                   findings.add(

@@ -74,7 +74,7 @@ public record Refund(
   }
 
   /** Whether it has no {@code RefundOrder}, which would be an event of the order. */
-  public boolean lacksEvent() {
+  public boolean hasNoOrderEvent() {
     return isAutomatic() || id.startsWith(SETTLING) || reason == null;
   }
 

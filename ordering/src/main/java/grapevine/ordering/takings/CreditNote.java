@@ -20,13 +20,12 @@ import grapevine.ordering.payments.Refund;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 
 /**
  * The paper for one refund: what was given back, with its tax. The amounts are positive, except
  * where a correction has moved an earlier refund to another rate. If no refund follows such a
  * correction, the correction has a note of its own, with a total of 0 and without refund or state.
- * A note is never withdrawn: if its refund is cancelled, a note with negative amounts reverses it.
+ * A note never disappears: if a manager withdraws it, a note with negative amounts reverses it.
  *
  * @param number see {@link ReceiptNumbers}
  * @param reverses the number of the note that this one reverses; else null
@@ -79,14 +78,7 @@ public record CreditNote(
     List<CreditNote> notes = new ArrayList<>();
     for (Entry entry : entries) {
       Credit credit = entry.credit();
-      boolean isReversed =
-          entries.stream().anyMatch(it -> Objects.equals(it.credit().reverses(), credit.number()));
-      String refundId = entry.kind() == EntryKind.REFUND ? entry.cause().refundId() : null;
-      Optional<OrderPayment.Refunded> refund =
-          receipt.refunds().stream()
-              .filter(
-                  it -> refundId != null && !isReversed && RefundOrder.isPartOf(it.id(), refundId))
-              .findFirst();
+      String refundId = refundOf(entry, ledger.order());
       LedgerAmounts amounts = new LedgerAmounts.Sum().sell(credit.sales()).amounts();
       long atMillis = issuedMillis(ledger, entry);
       // A refund of the tip returns no overpayment, so all of its rest is rounding.
@@ -99,9 +91,7 @@ public record CreditNote(
               ReceiptNumbers.ofCreditNote(placed, credit.number()),
               receipt.orderId(),
               refundId,
-              refund
-                  .map(OrderPayment.Refunded::state)
-                  .orElse(refundId == null ? null : Refund.State.CANCELLED),
+              stateOf(entry, refundId, entries, receipt),
               credit.reverses() == null
                   ? null
                   : ReceiptNumbers.ofCreditNote(placed, credit.reverses()),
@@ -120,6 +110,38 @@ public record CreditNote(
               amounts.taxes()));
     }
     return notes;
+  }
+
+  /** Null if no refund was made with the note. */
+  private static String refundOf(Entry entry, OrderAccount order) {
+    String id = entry.cause().refundId();
+    boolean hasRefund =
+        entry.kind() == EntryKind.SETTLEMENT
+            ? order.paying().refunds().stream().anyMatch(it -> it.id().equals(id))
+            : entry.kind() == EntryKind.REFUND;
+    return hasRefund ? id : null;
+  }
+
+  private static Refund.State stateOf(
+      Entry entry, String refundId, List<Entry> entries, Receipt receipt) {
+    Credit credit = entry.credit();
+    if (refundId == null) {
+      // A settlement can give a note to money that has gone back already.
+      return entry.kind() == EntryKind.SETTLEMENT && credit.pence() > 0 ? Refund.State.DONE : null;
+    }
+    boolean isReversedInFull =
+        entries.stream()
+            .filter(it -> Objects.equals(it.credit().reverses(), credit.number()))
+            .anyMatch(
+                it -> it.kind() != EntryKind.SETTLEMENT || -it.credit().pence() >= credit.pence());
+    if (isReversedInFull) {
+      return Refund.State.CANCELLED;
+    }
+    return receipt.refunds().stream()
+        .filter(it -> RefundOrder.isPartOf(it.id(), refundId))
+        .map(OrderPayment.Refunded::state)
+        .findFirst()
+        .orElse(Refund.State.STOPPED);
   }
 
   /** The ledger dates nothing before its sale, but an early hand-over can still move the sale. */

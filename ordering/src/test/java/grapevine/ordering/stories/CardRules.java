@@ -2,8 +2,6 @@ package grapevine.ordering.stories;
 
 import grapevine.ordering.books.Balance;
 import grapevine.ordering.books.Entry;
-import grapevine.ordering.books.EntryKind;
-import grapevine.ordering.books.Transfer;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.payments.ProviderStatus;
@@ -118,19 +116,15 @@ final class CardRules {
             .formatted(amount(shownPence), amount(overpaidPence));
   }
 
-  /** The credit notes add up to what has gone back, and the price is no more than the food's. */
+  /** The price is no more than the food's, and what is due is what the manager was told. */
   static @Nullable String faultOfSettlement(Customer customer, CardOrder order, long duePence) {
-    long notesPence = 0;
-    for (Entry entry : order.account().account().entries()) {
-      notesPence += entry.credit() == null ? 0 : entry.credit().pence();
-      notesPence += entry.kind() == EntryKind.PAYMENT ? 0 : Transfer.sum(entry.transfers());
+    if (customer.goodwillPence < 0) {
+      return "The settlement sells more than the customer has got.";
     }
-    if (notesPence != 0 || customer.goodwillPence < 0) {
-      return "After the settlement, the credit notes or the price are wrong.";
-    }
+    Balance shown = order.account().balance();
     boolean isRight =
-        Math.max(0, -customer.overpaidPence()) == duePence
-            && order.account().balance().duePence() == duePence;
+        -customer.overpaidPence() == duePence
+            && shown.duePence() - shown.overpaidPence() == duePence;
     return isRight ? null : "Not " + amount(duePence) + " is due, as the manager was told.";
   }
 
@@ -139,7 +133,7 @@ final class CardRules {
     return added.size() == 1
         && changed(before, now).size() == 1
         && added.get(0).state() == State.DONE
-        && isAlone(added.get(0), before, now, Set.of(State.WANTED, State.FAILED, State.BY_HAND));
+        && isAlone(added.get(0), before, before, Set.of(State.WANTED, State.FAILED, State.BY_HAND));
   }
 
   private static boolean isAlone(Refund refund, Payment before, Payment now, Set<State> others) {

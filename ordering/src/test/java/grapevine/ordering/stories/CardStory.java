@@ -442,7 +442,7 @@ final class CardStory {
   private OrderQuery.PreparedPaymentSettlement prepareSettlement(
       @Nullable Long soldPence, @Nullable PaymentMethod method) {
     Payment.Surprises surprises = order.payment().surprises();
-    String id = "s" + (surprises == null ? 0 : surprises.settled());
+    String id = "s" + (surprises == null ? 0 : surprises.settlements());
     return new SettlementRules(order.account())
         .prepare(new OrderQuery.PreparePaymentSettlement(Staff.QUERY, id, soldPence, method, NOW));
   }

@@ -93,7 +93,7 @@ public final class ObservedPurchase {
     long raisedPence = update.outcome().soldPence() - before.soldPence();
     long setOffPence = before.owedPence() - update.outcome().refundPence() - raisedPence;
     waivedPence += Math.max(0, -raisedPence) + Math.max(0, setOffPence);
-    leftDuePence += update.outcome().duePence();
+    leftDuePence += Math.max(0, update.outcome().duePence());
     if (update.method() != PaymentMethod.ONLINE) {
       repaid(SettlePayment.refundIdOf(update.id()), update.outcome().refundPence());
     }

@@ -12,7 +12,9 @@ import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PayAtDoor;
+import grapevine.ordering.payments.InMemoryPaymentProvider;
 import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.Refund;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,6 +70,7 @@ class SurpriseApiTest {
     assertThat(sentPence()).isEqualTo(400);
     assertThat(order().has("owedPence")).isFalse();
     assertThat(notes()).containsExactly("400");
+    assertThat(creditNotes().findValuesAsText("state")).containsExactly("STOPPED");
     assertThat(operator().ids("/v1/record?kind=PAYMENT_SETTLED")).hasSize(1);
   }
 
@@ -82,6 +85,7 @@ class SurpriseApiTest {
 
     assertThat(sentPence()).isZero();
     assertThat(notes()).containsExactly("" + pence, "-" + pence);
+    assertThat(creditNotes().findValuesAsText("state")).containsExactly("CANCELLED");
     assertThat(creditNotes().path("refundableLines")).isEqualTo(lines);
     assertThat(offer().path("soldPence").asLong()).isEqualTo(PENCE);
   }
@@ -127,6 +131,49 @@ class SurpriseApiTest {
     assertThat(choices()).containsExactly("1235 0 0", "1635 0 400");
     settle(0, "ONLINE");
     assertThat(notes()).containsExactly("400", "400");
+    assertThat(creditNotes().findValuesAsText("state")).containsExactly("BY_HAND", "DONE");
+  }
+
+  @Test
+  void money_that_the_customer_has_to_return_gets_no_credit_note() {
+    charge();
+    refund("'pence':400,'method':'CASH'");
+    refundInDashboard(400);
+
+    settle(1, "ONLINE");
+
+    assertThat(order().at("/balance/duePence").asLong()).isEqualTo(400);
+    assertThat(notes()).containsExactly("400");
+  }
+
+  @Test
+  void a_refund_in_the_dashboard_beside_a_pending_one_is_a_surprise() {
+    charge();
+    payments.provider().nextWrite(InMemoryPaymentProvider.Fault.REFUND_PENDING);
+    refund("'pence':400");
+
+    refundInDashboard(400);
+
+    assertThat(issues()).contains("SURPRISE");
+    assertThat(offer().path("soldPence").asLong()).isEqualTo(PENCE - 400);
+  }
+
+  @Test
+  void what_the_bank_has_taken_back_is_not_paid_again_unless_the_dispute_is_won() {
+    charge();
+    end(refund("'pence':400"), Refund.State.CANCELLED);
+    dispute("needs_response");
+    assertThat(choices()).containsExactly("1635 0 0");
+
+    settle(0, "ONLINE");
+    assertThat(issues()).containsExactly("DISPUTE");
+    assertThat(order().has("owedPence")).isFalse();
+
+    dispute("won");
+    assertThat(issues()).containsExactly("SURPRISE");
+    settle(0, "ONLINE");
+    assertThat(sentPence()).isEqualTo(400);
+    assertThat(notes()).containsExactly("400");
   }
 
   @Test
@@ -214,7 +261,7 @@ class SurpriseApiTest {
 
     assertThat(choice.path("soldPence").asLong()).isEqualTo(PENCE);
     assertThat(order().at("/balance/duePence").asLong()).isEqualTo(100);
-    assertThat(notes()).containsExactly("100", "400", "-400");
+    assertThat(notes()).containsExactly("100", "400", "-500");
   }
 
   private void charge() {
@@ -239,6 +286,15 @@ class SurpriseApiTest {
 
   private void refundInDashboard(long pence) {
     payments.provider().refundAtProvider(payments.statement(id).checkoutId(), pence);
+    payments.ask(id);
+  }
+
+  private void dispute(String status) {
+    payments
+        .provider()
+        .dispute(
+            payments.statement(id).checkoutId(),
+            new ProviderStatus.Dispute("dp_1", PENCE, status, 1));
     payments.ask(id);
   }
 

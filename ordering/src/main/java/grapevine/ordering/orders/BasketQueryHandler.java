@@ -4,13 +4,17 @@ import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
+import grapevine.ordering.BusinessDay;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.GeoPoint;
 import grapevine.ordering.accounts.FactReader;
+import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.contacts.ContactReader;
 import grapevine.ordering.contacts.OrderSubscriberLookup;
 import grapevine.ordering.marketplace.CourierFee;
+import grapevine.ordering.marketplace.GetMarketplaceTerms;
+import grapevine.ordering.marketplace.MarketplaceTerms;
 import grapevine.ordering.offers.OfferCandidate;
 import grapevine.ordering.offers.OfferChooser;
 import grapevine.ordering.offers.OfferClaims;
@@ -211,7 +215,10 @@ public record BasketQueryHandler(
       DriverPolicy drivers,
       long atMillis)
       throws CommittedState.Outdated {
-    if (drivers == DriverPolicy.OWN) {
+    // A site for one restaurant has no statements, so nobody would pay the fee.
+    if (drivers == DriverPolicy.OWN
+        || committed.level() < FeatureLevel.COURIER_PAY
+        || facts.settings().business() != Settings.Business.MARKETPLACE) {
       return null;
     }
     long fullFeePence =
@@ -219,7 +226,11 @@ public record BasketQueryHandler(
             .terms()
             .fullFeeFor(subtotalPence, restaurant.metresTo(address.place()));
     long forMillis = Objects.requireNonNullElse(request.wantedAtMillis(), atMillis);
-    return CourierFee.of(restaurant.id(), fullFeePence, forMillis, facts);
+    MarketplaceTerms terms =
+        new GetMarketplaceTerms(restaurant.id())
+            .answer(committed)
+            .on(BusinessDay.at(forMillis, facts.region().zone()).date(), MarketplaceTerms.DEFAULT);
+    return CourierFee.under(terms, fullFeePence);
   }
 
   /**

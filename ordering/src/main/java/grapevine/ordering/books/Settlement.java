@@ -2,9 +2,13 @@ package grapevine.ordering.books;
 
 import static grapevine.ordering.books.ReportedPaymentMethod.ONLINE;
 import static grapevine.ordering.books.ReportedPaymentMethod.UNPAID;
+import static java.util.Objects.requireNonNull;
 
 import grapevine.ordering.books.Entry.Cause;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -61,7 +65,7 @@ public final class Settlement {
           SaleParts.of(refund.sales()).negated().share(pricePence - wanted.totalPence());
       if (back.totalPence() > 0) {
         wanted = wanted.plus(back);
-        Credit note = Objects.requireNonNull(refund.credit());
+        Credit note = requireNonNull(refund.credit());
         reversedNotes.add(note);
         withdrawnTipPence += Math.min(note.namedTipPence(), back.tip().totalPence());
         PostingRules.countPortions(refundedPortions, note.lines(), -1);
@@ -129,24 +133,19 @@ public final class Settlement {
   }
 
   /** The entries of these refunds whose notes stand. The one that has failed last comes first. */
-  private List<Entry> withdrawable(Set<String> refundIds) {
-    List<Entry> notes = account.entries().stream().filter(it -> it.credit() != null).toList();
-    List<Entry> found = new ArrayList<>();
-    for (Entry failure : account.entries()) {
-      String id = failure.cause().refundId();
-      if (failure.kind() == EntryKind.REFUND_FAILED && refundIds.contains(id)) {
-        notes.stream()
-            .filter(
-                it -> it.kind() == EntryKind.REFUND && Objects.equals(id, it.cause().refundId()))
-            .filter(it -> notes.stream().noneMatch(other -> reverses(other, it)))
-            .forEach(it -> found.add(0, it));
+  private Deque<Entry> withdrawable(Set<String> refundIds) {
+    Map<String, Entry> standing = new HashMap<>();
+    Deque<Entry> found = new ArrayDeque<>();
+    for (Entry entry : account.entries()) {
+      String id = entry.cause().refundId();
+      Integer reversed = entry.credit() == null ? null : entry.credit().reverses();
+      found.removeIf(it -> Objects.equals(reversed, requireNonNull(it.credit()).number()));
+      if (entry.kind() == EntryKind.REFUND && refundIds.contains(id)) {
+        standing.put(id, entry);
+      } else if (entry.kind() == EntryKind.REFUND_FAILED && standing.containsKey(id)) {
+        found.push(standing.remove(id));
       }
     }
-    return found.stream().distinct().toList();
-  }
-
-  private static boolean reverses(Entry entry, Entry other) {
-    Integer number = Objects.requireNonNull(other.credit()).number();
-    return number.equals(Objects.requireNonNull(entry.credit()).reverses());
+    return found;
   }
 }

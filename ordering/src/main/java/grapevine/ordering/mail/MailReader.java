@@ -97,7 +97,7 @@ public record MailReader(FactReader facts, ReceiptReader receipts) {
     // Most orders have no refund, and need no ledger.
     boolean hasRefunds = order.payment() != null && !order.payment().refunds().isEmpty();
     List<CreditNote> notes = hasRefunds ? receipts.creditNotes(found.get(), receipt) : null;
-    OrderStatusText.OnlineSums sums = OrderStatusText.OnlineSums.of(found.get().paying().book());
+    OrderStatusText.OnlineSums sums = OrderStatusText.OnlineSums.of(found.get().account());
     return Optional.of(OrderStatusText.of(order, sums, receipt, notes, phone, translator));
   }
 

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.region.Translator;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.books.Account;
 import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderAccount;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PresetReasons;
@@ -48,13 +50,14 @@ public record OrderStatusText(
    * @param unrefundedPence what is left of the charge, also after a switch to paying at the door
    */
   record OnlineSums(long heldPence, long unrefundedPence) {
-    /**
-     * @param payment null if the order has no payment record
-     */
-    static OnlineSums of(Payment payment) {
+    static OnlineSums of(OrderAccount order) {
+      Payment payment = order.paying().book();
+      Account account = order.account();
+      long leftPence =
+          account.leftOf(ReportedPaymentMethod.ONLINE) + Math.min(0, account.owedPence());
       return payment == null || payment.checkout() == null
           ? new OnlineSums(0, 0)
-          : new OnlineSums(payment.checkout().pence(), payment.refundablePence());
+          : new OnlineSums(payment.checkout().pence(), Math.max(0, leftPence));
     }
   }
 

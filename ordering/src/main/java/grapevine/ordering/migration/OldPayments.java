@@ -29,9 +29,16 @@ public final class OldPayments {
       return stored;
     }
     Payment payment = stored.with(stored.refunds(), Payment.Surprises.NONE);
-    return isOldWithRefunds(stored) && isGuessed(stored, MoneyJournal.in(state, stored.orderId()))
-        ? payment.withOpenSurprise()
-        : payment;
+    if (!isOldWithRefunds(stored)) {
+      return payment;
+    }
+    MoneyJournal journal = MoneyJournal.in(state, stored.orderId());
+    if (!isGuessed(stored, journal)) {
+      return payment;
+    }
+    // The journal of a record from below level 7 is computed from its refunds, which now change.
+    state.keep(MoneyJournal.key(stored.orderId()), journal);
+    return payment.withOpenSurprise();
   }
 
   /** Below level 13, a record that was opened without the account rule keeps its own. */
@@ -109,7 +116,7 @@ public final class OldPayments {
     // Without the account rule, a refund after a switch to the door could lower the wrong amount.
     boolean isSwitched =
         !payment.hasAccountRule()
-            && payment.decidedFor() == Payment.AT_DOOR
+            && payment.decidedFor() == ReleasedPaymentSync.AT_DOOR
             && payment.takePence() > 0;
     return hasChanged
         || (isSwitched && payment.refunds().stream().anyMatch(it -> !it.isAutomatic()))

@@ -144,7 +144,8 @@ public record ReleasedPaymentRules(ForcedState state) {
       return Optional.of(new PaymentIssue(PaymentIssue.Kind.KEPT, null, kept, null));
     }
     // The kitchen may have seen the hold before it heard of the customer's choice.
-    boolean isSwitched = payment.decidedFor() == Payment.AT_DOOR && payment.heldAtMillis() != null;
+    boolean isSwitched =
+        payment.decidedFor() == ReleasedPaymentSync.AT_DOOR && payment.heldAtMillis() != null;
     long unpaidPence = isSwitched ? payment.checkout().pence() : -surplus;
     return unpaidPence > 0
         ? Optional.of(new PaymentIssue(PaymentIssue.Kind.NOT_PAID, null, unpaidPence, null))
@@ -199,7 +200,7 @@ public record ReleasedPaymentRules(ForcedState state) {
     if (payment.refunds().isEmpty()) {
       return 0;
     }
-    boolean isSwitched = payment.decidedFor() == Payment.AT_DOOR;
+    boolean isSwitched = payment.decidedFor() == ReleasedPaymentSync.AT_DOOR;
     if (isAtLeast(LEVEL_9)) {
       // The journal lacks the changes that are being decided, so the record is asked too.
       MoneyJournal journal = MoneyJournal.in(state, payment.orderId());

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record ReleasedPaymentSync(OrderAccount order) {
   // The states of an order that its payment record has to follow. A ready order has one for each
   // price.
+  public static final long AT_DOOR = -1;
   private static final long UNDECIDED = 0;
   private static final long NOTHING_DUE = 1;
   private static final long READY = 2;
@@ -30,7 +31,7 @@ public record ReleasedPaymentSync(OrderAccount order) {
       return NOTHING_DUE;
     }
     if (paying.atDoor() != null) {
-      return Payment.AT_DOOR;
+      return AT_DOOR;
     }
     return status.compareTo(OrderStatus.READY) < 0 ? UNDECIDED : READY + paying.price();
   }

@@ -43,8 +43,6 @@ public record Payment(
     @JsonInclude(JsonInclude.Include.NON_NULL) Long shortfallPence,
     @JsonInclude(JsonInclude.Include.NON_NULL) Surprises surprises)
     implements ImmutableFact {
-  /** Under the released rules, the {@link #decidedFor} of an order that is paid at the door. */
-  public static final long AT_DOOR = -1;
 
   /**
    * @param takePence how much of the hold is taken; 0 to release it. This never changes
@@ -100,17 +98,13 @@ public record Payment(
     return surprises != null && !surprises.equals(Surprises.NONE);
   }
 
-  /**
-   * The action that makes the provider agree with this record, and this record with the provider.
-   */
+  /** The action that makes the provider and this record agree. */
   public Task task() {
     return new Task(
         "pay-" + orderId, Task.Kind.PAYMENT, "payments/" + checkout.account(), orderId, null);
   }
 
-  /**
-   * The row is indexed under its account, so that the comparison can go through the payment record.
-   */
+  /** The row is indexed under its account, so that the reconciliation can go through them all. */
   @JsonProperty
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public String audience() {
@@ -161,9 +155,7 @@ public record Payment(
 
   /** What counts towards the order's price. A refund out of goodwill leaves the order paid. */
   public long coveredPence() {
-    return stage() == ProviderStatus.Stage.HELD && decision == null
-        ? checkout.pence()
-        : Math.max(0, takePence() - refundedPence(Refund::isAutomatic));
+    return Math.max(0, Math.max(heldPence(), takePence()) - refundedPence(Refund::isAutomatic));
   }
 
   public long refundedPence(Predicate<Refund> which) {

@@ -7,6 +7,7 @@ import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Operation;
+import grapevine.ordering.migration.ReleasedPaymentSync;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.state.OperationRow;
@@ -40,7 +41,8 @@ class PaymentStateTest {
   void paying_at_the_door_wins_over_a_hold_and_over_the_end() {
     for (PaymentState paying : List.of(booked(5L, null), booked(null, 5L))) {
       assertThat(after(paying, CASH).status()).isEqualTo(OrderStatus.PLACED);
-      assertThat(orderState(after(paying, CASH), OrderStatus.READY)).isEqualTo(Payment.AT_DOOR);
+      assertThat(orderState(after(paying, CASH), OrderStatus.READY))
+          .isEqualTo(ReleasedPaymentSync.AT_DOOR);
     }
   }
 

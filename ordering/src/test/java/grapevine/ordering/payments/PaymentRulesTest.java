@@ -11,6 +11,7 @@ import grapevine.ordering.ForcedStorageSchema;
 import grapevine.ordering.MapForcedState;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.migration.ReleasedPaymentRules;
+import grapevine.ordering.migration.ReleasedPaymentSync;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.payments.ProviderStatus.Refunded;
 import grapevine.ordering.payments.ProviderStatus.Stage;
@@ -268,7 +269,8 @@ class PaymentRulesTest {
     new RaiseFeatureLevel(level).decide(state);
     take();
     released.follow(
-        new SyncPaymentWithOrder("r", CHECKOUT, book().decidedFor(), Payment.AT_DOOR, 0L, 1));
+        new SyncPaymentWithOrder(
+            "r", CHECKOUT, book().decidedFor(), ReleasedPaymentSync.AT_DOOR, 0L, 1));
     released.refund(ORDER, "r", new Refund("a", 500, State.WANTED, "Cold", 1), 2000, List.of());
 
     tell(Stage.TAKEN, new Refunded("re_1", 200, State.DONE, 1));
@@ -334,6 +336,21 @@ class PaymentRulesTest {
   }
 
   @Test
+  void a_record_without_a_journal_keeps_its_postings_when_it_gets_a_surprise() {
+    new RaiseFeatureLevel(6).decide(state);
+    take();
+    Refunded failed = fail("a", 500);
+    tell(Stage.TAKEN, failed, IN_DASHBOARD);
+    MoneyJournal before = MoneyJournal.in(state, ORDER);
+
+    new RaiseFeatureLevel(13).decide(state);
+    tell(Stage.TAKEN, failed, IN_DASHBOARD);
+
+    assertThat(issues()).containsExactly("SURPRISE//0");
+    assertThat(MoneyJournal.in(state, ORDER)).isEqualTo(before);
+  }
+
+  @Test
   void a_debt_that_level_eight_left_too_high_goes_to_a_manager_at_level_13() {
     new RaiseFeatureLevel(8).decide(state);
     take();
@@ -372,7 +389,8 @@ class PaymentRulesTest {
     new RaiseFeatureLevel(9).decide(state);
     take();
     released.follow(
-        new SyncPaymentWithOrder("r", CHECKOUT, book().decidedFor(), Payment.AT_DOOR, 0L, 1));
+        new SyncPaymentWithOrder(
+            "r", CHECKOUT, book().decidedFor(), ReleasedPaymentSync.AT_DOOR, 0L, 1));
     released.refund(ORDER, "r", new Refund("a", 500, State.WANTED, "Cold", 1), 2000, List.of());
 
     tell(Stage.TAKEN, new Refunded("auto-1", 2000, State.FAILED, 1));
@@ -390,7 +408,8 @@ class PaymentRulesTest {
     follow(2000L);
 
     released.follow(
-        new SyncPaymentWithOrder("r", CHECKOUT, book().decidedFor(), Payment.AT_DOOR, 0L, 1));
+        new SyncPaymentWithOrder(
+            "r", CHECKOUT, book().decidedFor(), ReleasedPaymentSync.AT_DOOR, 0L, 1));
 
     String toCard = level == 9 ? "auto-1 2000 WANTED" : "auto-1 1500 WANTED";
     assertThat(refunds()).containsExactly("a 500 BY_HAND", toCard);

@@ -8,6 +8,7 @@ import grapevine.ordering.ForcedState;
 import grapevine.ordering.MapForcedState;
 import grapevine.ordering.cluster.RaiseFeatureLevel;
 import grapevine.ordering.migration.ReleasedPaymentRules;
+import grapevine.ordering.migration.ReleasedPaymentSync;
 import grapevine.ordering.payments.ProviderStatus.Refunded;
 import grapevine.ordering.payments.ProviderStatus.Stage;
 import grapevine.ordering.payments.Refund.State;
@@ -104,9 +105,10 @@ class RefundSequencesTest {
         case 7, 8 -> pick(it -> atProvider.containsKey(it.id())).ifPresent(it -> end(it.id()));
         case 9, 10 -> pick(it -> it.state() == State.FAILED).ifPresent(this::repay);
         default -> {
-          boolean isSwitched = book().decidedFor() == Payment.AT_DOOR || random.nextInt(3) == 0;
+          boolean isSwitched =
+              book().decidedFor() == ReleasedPaymentSync.AT_DOOR || random.nextInt(3) == 0;
           duePence = isSwitched ? 0 : Math.max(0, duePence - pence);
-          follow(isSwitched ? Payment.AT_DOOR : 2 + step);
+          follow(isSwitched ? ReleasedPaymentSync.AT_DOOR : 2 + step);
         }
       }
     }

@@ -27,6 +27,7 @@ import grapevine.ordering.orders.VoidTap;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.RecordEarlySale;
 import grapevine.ordering.takings.LedgerEntry;
+import grapevine.ordering.takings.ListEarlySale;
 import grapevine.simulator.check.CoverageMark;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.client.SequentialClient.Request;
@@ -315,18 +316,35 @@ final class CounterStaff {
     OrderCommand collect = workload.handOver(taken, seen, OrderTransition.CUSTOMER_COLLECTS);
     sale(id).tipped(tipPence);
     sale(id).mayBePaid(all);
-    staff.update(
-        request("collect " + id, collect),
-        () -> {
-          sale(id).isPaid(all);
-          knownAtHandOver.put(id, seen.amendmentIds());
-          workload.reachedIf(!topUp.isEmpty(), CoverageMark.TOPPED_UP);
-          if (seen.wantedAt() != null) {
-            recordEarlySale(staff, id, now);
-          }
-          look(staff, id, handedOver -> correct(staff, handedOver, 1));
-        },
-        () -> {});
+    boolean isEarly = seen.wantedAt() != null;
+    boolean isListed = isEarly && workload.hasLevel(FeatureLevel.CAUSAL_EARLY_SALES);
+    Runnable handOver =
+        () ->
+            staff.update(
+                request("collect " + id, isListed ? collect.asEarly() : collect),
+                () -> {
+                  sale(id).isPaid(all);
+                  knownAtHandOver.put(id, seen.amendmentIds());
+                  workload.reachedIf(!topUp.isEmpty(), CoverageMark.TOPPED_UP);
+                  if (isListed) {
+                    soldEarly(id, now);
+                  } else if (isEarly) {
+                    recordEarlySale(staff, id, now);
+                  }
+                  look(staff, id, handedOver -> correct(staff, handedOver, 1));
+                },
+                () -> {});
+    if (isListed) {
+      ListEarlySale listing = new ListEarlySale(PaymentWorkload.RESTAURANT, id, now);
+      staff.update(request("list " + id + now, listing), handOver, () -> {});
+    } else {
+      handOver.run();
+    }
+  }
+
+  private void soldEarly(String id, long atMillis) {
+    sale(id).handedOverEarly(atMillis);
+    workload.reached(CoverageMark.SOLD_EARLY);
   }
 
   private void recordEarlySale(SequentialClient staff, String id, long now) {
@@ -336,8 +354,7 @@ final class CounterStaff {
             request("early " + id, new RecordEarlySale(id, PaymentWorkload.RESTAURANT, now)),
             result -> {
               if (result.isPresent()) {
-                sale(id).handedOverEarly(now);
-                workload.reached(CoverageMark.SOLD_EARLY);
+                soldEarly(id, now);
               }
             });
   }

@@ -377,7 +377,10 @@ public final class PaymentWorkload extends Workload {
   /** The update that a front end makes of the request, when it has read this order. */
   OrderCommand handOver(HandOverRequest request, Order read, OrderTransition move) {
     reachedIf(request.tipPence() != null, CoverageMark.TIPPED_AT_THE_DOOR);
-    return request.command(read, move.command(), move.actor(), nowMillis());
+    OrderCommand command = request.command(read, move.command(), move.actor(), nowMillis());
+    return hasLevel(FeatureLevel.HAND_OVER_TAPS)
+        ? command.with(command.handOver().withTapId(request.tapId(read.id(), "tap " + clients++)))
+        : command;
   }
 
   /** Mostly 0. */

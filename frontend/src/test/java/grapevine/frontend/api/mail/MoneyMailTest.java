@@ -18,6 +18,7 @@ import grapevine.ordering.payments.CheckoutParameters;
 import grapevine.ordering.payments.InMemoryPaymentProvider;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.PaymentProvider;
+import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.Refund;
 import java.util.ArrayList;
 import java.util.List;
@@ -140,6 +141,23 @@ class MoneyMailTest {
 
     assertThat(moneyOnLinkedPage())
         .contains("You will be refunded £8.50. The other £11.85 has not been refunded so far.");
+  }
+
+  @Test
+  void a_refund_that_is_owed_after_a_surprise_is_not_also_named_as_not_refunded() {
+    String id = ready();
+    sent();
+    refund(id, 400);
+    ProviderStatus atStripe = payments.statement(id);
+    payments
+        .provider()
+        .endRefund(atStripe.checkoutId(), atStripe.refunds().get(0).id(), Refund.State.CANCELLED);
+    payments.ask(id);
+
+    done(operator.post("/v1/orders/" + id + "/cancel", WRONG_HOUSE));
+
+    assertThat(moneyOnLinkedPage())
+        .contains("owes you £4.00. The other £16.35 has not been refunded so far.");
   }
 
   @Test

@@ -84,12 +84,12 @@ class PrintingTest {
     String curry =
         add(
             """
-        {'category':'Curries','name':'Chicken Curry','number':'18','kitchenName':'咖喱鸡','pricePence':950,'allergens':['celery','gluten'],
+        {'category':'Curries','name':'Chicken Curry','number':'18','kitchenName':'咖喱鸡','pricePence':950,'taxPercent':10,'allergens':['celery','gluten'],
          'options':[{'name':'Rice','min':1,'max':1,'choices':[{'id':'fried','name':'Fried Rice','kitchenName':'炒饭'}]}]}""");
     String dinner =
         add(
             """
-        {'category':'Set meals','name':'Dinner for Two','number':'99','kitchenName':'二人餐','pricePence':2400,
+        {'category':'Set meals','name':'Dinner for Two','number':'99','kitchenName':'二人餐','pricePence':2400,'taxPercent':10,
          'options':[{'name':'Mains','min':2,'max':2,'choices':[{'id':'curry','name':'Chicken Curry','dish':{'itemId':'%s'}},
            {'id':'chips','name':'Frites','dish':{'itemId':'%s'}}]}]}"""
                 .formatted(curry, shop.dish("Frites")));
@@ -117,7 +117,7 @@ class PrintingTest {
     String shawarma =
         add(
             """
-        {'category':'Grill','name':'Chicken Shawarma','number':'7','kitchenName':'شاورما دجاج','pricePence':850,
+        {'category':'Grill','name':'Chicken Shawarma','number':'7','kitchenName':'شاورما دجاج','pricePence':850,'taxPercent':10,
          'options':[{'name':'Sauce','choices':[{'id':'garlic','name':'Garlic sauce','kitchenName':'صلصة الثوم'}]}]}""");
     accept("بدون بصل من فضلك، و 2 خبز إضافي مع الطلب", line(shawarma, 3, "garlic"));
     assertThat(says(next("ticket-arabic"), "{'text':'\\u2068صلصة الثوم\\u2069','indent':1}"))

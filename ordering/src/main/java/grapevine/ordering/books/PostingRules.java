@@ -155,8 +155,10 @@ public class PostingRules {
    */
   public void change(Cause cause, EntryKind kind, Goods next, boolean isCredited) {
     SaleParts before = unrefunded();
+    // A fee that comes back with the delivery is a new one, which nobody has refunded.
     refundedPortions.replaceAll(
-        (line, count) -> Math.max(0, count - (goods.portionsOf(line) - next.portionsOf(line))));
+        (line, count) ->
+            Math.max(0, count - Math.max(0, goods.portionsOf(line) - next.portionsOf(line))));
     refundedTipPence = Math.min(refundedTipPence, next.prices.tip().totalPence());
     if (!isCredited) {
       SaleParts more = next.prices.minus(goods.prices);

@@ -10,12 +10,14 @@ import grapevine.ordering.books.EntryKind;
 import grapevine.ordering.books.PostingRules;
 import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.books.Sale;
+import grapevine.ordering.books.SaleParts;
 import grapevine.ordering.books.Transfer;
 import grapevine.ordering.marketplace.PayPromise;
 import grapevine.ordering.migration.OldBooks;
 import grapevine.ordering.migration.ReleasedJournal;
 import grapevine.ordering.migration.ReleasedOrders;
 import grapevine.ordering.migration.ReleasedRefundRules;
+import grapevine.ordering.offers.AppliedOffer;
 import grapevine.ordering.payments.IssueCreditNotes;
 import grapevine.ordering.payments.MoneyJournal;
 import grapevine.ordering.payments.Payment;
@@ -222,8 +224,8 @@ public final class OrderAccount {
 
   /**
    * Whether refunds have taken every dish off the sale, whatever is left of fees and tip. A dish
-   * that a discount has made free has no price to refund. It goes with the others if those are
-   * refunded by amount, which is for the whole order, but not if a refund names only them.
+   * that a discount has made free has no price to refund. It goes with the other dishes or the fees
+   * if those are refunded by amount, which is for the whole order, but not if a refund names them.
    */
   public boolean areAllDishesRefunded() {
     List<Integer> dishes =
@@ -237,9 +239,31 @@ public final class OrderAccount {
     List<Integer> unnamed =
         dishes.stream().filter(it -> rules.refundablePortions(numberOfLine(it)) > 0).toList();
     return unnamed.isEmpty()
+        || areFeesRefundedByAmount()
         || contents.breakdown().lines().stream()
             .anyMatch(
                 it -> it.grossPence() > 0 && it.line() != null && unnamed.contains(it.line()));
+  }
+
+  /**
+   * Whether refunds give the customer's voucher, code or reward back. A voucher that has paid for
+   * all dishes stays used, because the operator's statement still pays the restaurant for it.
+   */
+  boolean doRefundsReturnUses() {
+    boolean hasVoucher =
+        contents.offers().isEmpty()
+            ? placed.voucher() != null
+            : contents.offers().stream().anyMatch(AppliedOffer::cameFromVoucher);
+    boolean isFoodFree =
+        contents.breakdown().lines().stream()
+            .noneMatch(it -> it.line() != null && it.grossPence() > 0);
+    return areAllDishesRefunded() && !(hasVoucher && isFoodFree);
+  }
+
+  private boolean areFeesRefundedByAmount() {
+    boolean hasUnnamedFee =
+        contents.serviceFeePence() > 0 || rules.refundablePortions(SaleParts.DELIVERY_FEE) > 0;
+    return hasUnnamedFee && account().sold().totalPence() == 0;
   }
 
   public Account account() {

@@ -25,7 +25,7 @@ public record VoucherCheck(long fingerprint, boolean areUsed) {
       return byStatus(order.rightlyReserved());
     }
     boolean isSold = !order.status().isLost() || account.standsAlthoughCancelled();
-    return new VoucherCheck(fingerprint, isSold && !account.areAllDishesRefunded());
+    return new VoucherCheck(fingerprint, isSold && !account.doRefundsReturnUses());
   }
 
   boolean isOutdated(OrderProgress order) {

@@ -252,6 +252,20 @@ class OfferApiTest {
   }
 
   @Test
+  void a_voucher_that_has_paid_for_all_dishes_stays_used_if_the_fee_goes_back_by_amount() {
+    shop.issueVoucher("LUCKY", 900, 1, 1);
+    shop.put("/terms", "{'minimumOrderPence':0,'bands':[{'minimumAmountPence':0,'feePence':300}]}");
+    ObjectNode basket = shop.basket(curry).put("voucher", "LUCKY").put("service", "DELIVERY");
+    JsonNode order = orderAsQuoted("ann", basket);
+    String id = order.path("id").asText();
+    shop.work(id, "accept", "prepare", "ready", "hand-over", "pick-up", "deliver");
+
+    refund(order, "'pence':" + order.path("totalPence"));
+
+    assertThat(shop.order("ann", basket).refusal()).isEqualTo("409 VOUCHER_USED_UP");
+  }
+
+  @Test
   void a_reward_comes_back_with_the_whole_order_but_not_with_the_dish_beside_it() {
     createThirdCoffee();
     for (String customer : List.of("ann", "bob")) {
@@ -265,6 +279,23 @@ class OfferApiTest {
 
     assertThat(offers(orderAsQuoted("ann", shop.basket(coffee)))).containsExactly("Third coffee");
     assertThat(offers(orderAsQuoted("ann", shop.basket(coffee)))).isEmpty();
+    assertThat(offers(orderAsQuoted("bob", shop.basket(coffee)))).isEmpty();
+  }
+
+  @Test
+  void a_reward_for_the_only_dish_comes_back_with_the_whole_amount_but_not_with_the_fee() {
+    createThirdCoffee();
+    shop.put("/terms", "{'minimumOrderPence':0,'bands':[{'minimumAmountPence':0,'feePence':300}]}");
+    for (String customer : List.of("ann", "bob")) {
+      complete(orderAsQuoted(customer, shop.basket(coffee)));
+      complete(orderAsQuoted(customer, shop.basket(coffee)));
+      JsonNode rewarded = orderAsQuoted(customer, shop.basket(coffee).put("service", "DELIVERY"));
+      String id = rewarded.path("id").asText();
+      shop.work(id, "accept", "prepare", "ready", "hand-over", "pick-up", "deliver");
+      refund(rewarded, customer.equals("ann") ? "'pence':350" : "'deliveryFee':true");
+    }
+
+    assertThat(offers(orderAsQuoted("ann", shop.basket(coffee)))).containsExactly("Third coffee");
     assertThat(offers(orderAsQuoted("bob", shop.basket(coffee)))).isEmpty();
   }
 

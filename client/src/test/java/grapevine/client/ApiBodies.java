@@ -1,7 +1,12 @@
 package grapevine.client;
 
+import grapevine.ordering.orders.Shown;
+
 /** Sample answers in the format of the public API v1. */
 final class ApiBodies {
+  static final String LINES_MOVED =
+      "{\"code\":\"ORDER_CHANGED\",\"detail\":\"" + Shown.LINES_MOVED + "\"}";
+
   static final String RESTAURANTS =
       """
       {"items":[{"id":"r-1","name":"Saffron House","cuisines":["indian"],"distanceMetres":420,\

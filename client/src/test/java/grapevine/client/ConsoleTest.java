@@ -48,6 +48,9 @@ class ConsoleTest extends ClientTestBase {
     if (!request.getMethod().equals("GET")) {
       written.add(request.getMethod() + " " + target + " " + request.getBody().utf8());
       keys.add(request.getHeaders().get("Idempotency-Key"));
+      if (target.endsWith("/shorten") && !request.getBody().utf8().contains("shown")) {
+        return json(409, ApiBodies.LINES_MOVED).build();
+      }
       if (losesOnce && keys.size() < 3) {
         return problem(504, "OUTCOME_UNKNOWN");
       }
@@ -101,6 +104,18 @@ class ConsoleTest extends ClientTestBase {
             "PUT /v1/restaurants/r-1/menu/items/i-2/availability {\"inStock\":false}",
             "PUT /v1/restaurants/r-1/pause {\"until\":null}");
     assertThat(keys).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void a_line_that_has_moved_can_be_removed_once_the_order_was_shown() {
+    order = ApiBodies.ORDER.replaceFirst("\\{", "{\"amendments\":[{\"id\":\"a\"},{\"id\":\"b\"}],");
+    String words = "less 1 2 0\nshow 1\nless 1 2 0\nq\n";
+
+    assertThat(client.run(url(client.first), words, "kitchen", "r-1")).isZero();
+
+    assertThat(client.out.replaceAll("\\s+", " ")).contains("Type \"show 1\"", "Amendments: 2");
+    assertThat(written).hasSize(2);
+    assertThat(written.get(1)).contains("\"shown\":{\"amendments\":2}");
   }
 
   @Test

@@ -82,6 +82,14 @@ class OrdersForLaterCommandsTest extends ClientTestBase {
   }
 
   @Test
+  void the_removal_of_a_line_that_has_moved_is_refused_with_the_option_to_give() {
+    client.becomeGuest();
+    client.first.enqueue(json(409, ApiBodies.LINES_MOVED).build());
+    assertThat(client.runFirst("shorten", "o-77", "3=0")).isEqualTo(5);
+    assertThat(client.err).contains("--amendments").doesNotContain("shown.amendments");
+  }
+
+  @Test
   void lines_that_ran_out_are_counted_as_people_count_them() throws Exception {
     client.becomeGuest();
     client.respond(ApiBodies.ORDER);

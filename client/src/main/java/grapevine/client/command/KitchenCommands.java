@@ -182,7 +182,7 @@ final class KitchenCommands {
               names = "--amendments",
               paramLabel = "N",
               description =
-                  "How many amendments the order had when you read it (shown.amendments). Needed if two devices have added dishes at once.")
+                  "The number of amendments that grapevine show has printed. Needed if two devices have added dishes at once.")
           Integer amendments,
       @Mixin ApiWriteMixin call) {
     if (left.keySet().stream().anyMatch(line -> line < 1)) {

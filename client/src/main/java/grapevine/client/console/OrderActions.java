@@ -9,6 +9,7 @@ import grapevine.client.request.Requests;
 import grapevine.client.request.Requests.StatusChange;
 import grapevine.client.text.OrderText;
 import grapevine.client.text.PaymentText;
+import grapevine.client.text.ProblemText;
 import grapevine.client.text.RelativeTimeParser;
 import grapevine.client.text.Screen;
 import java.time.Duration;
@@ -40,6 +41,9 @@ final class OrderActions {
   private final Screen screen;
   private Optional<Write> unknown = Optional.empty();
 
+  /** The board changes by itself, so only this says which lines the user has counted. */
+  private Optional<Order> lastShown = Optional.empty();
+
   OrderActions(Connection api, OrderBoard board, Screen screen) {
     this.api = api;
     this.board = board;
@@ -47,7 +51,9 @@ final class OrderActions {
   }
 
   List<String> show(String number) {
-    return OrderText.lines(screen, fetch(number));
+    Order order = fetch(number);
+    lastShown = Optional.of(order);
+    return OrderText.lines(screen, order);
   }
 
   /** A command that only needs the number of an order. */
@@ -108,7 +114,22 @@ final class OrderActions {
     }
     String[] numbers = line.split(" +", -1);
     Map<Integer, Integer> left = Map.of(Integer.valueOf(numbers[0]), Integer.valueOf(numbers[1]));
-    return write(Requests.shorten(id(first(arguments)), left, null, null), this::moved);
+    String id = id(first(arguments));
+    Integer amendments =
+        lastShown
+            .filter(order -> order.id().equals(id) && order.mayHaveMovedLines())
+            .map(order -> order.amendments().size())
+            .orElse(null);
+    try {
+      return write(Requests.shorten(id, left, null, amendments), this::moved);
+    } catch (GrapevineException failure) {
+      if (!ProblemText.haveLinesMoved(failure)) {
+        throw failure;
+      }
+      throw new ConsoleInputCommand.UsageError(
+          "The order's lines have moved, so nothing was done. Type \"show %s\", and count them again."
+              .formatted(first(arguments)));
+    }
   }
 
   Instant time(String text, Duration longest) {

@@ -52,6 +52,7 @@ public record Order(
     String readyAt,
     String wantedAt,
     List<Event> events,
+    List<Amendment> amendments,
     String courier,
     String courierName,
     Long distanceMetres,
@@ -103,6 +104,9 @@ public record Order(
 
   public record IdCheck() {}
 
+  /** The terminal only counts them. */
+  public record Amendment() {}
+
   public record CourierPay(long feePence, long tipPence) {}
 
   /** Both say that no manager has allowed what staff have taken off a paid sale. */
@@ -138,6 +142,11 @@ public record Order(
   /** The number as people must see it: a test order's begins with TEST. */
   public String shownNumber() {
     return test ? "TEST " + number : number;
+  }
+
+  /** Whether it has enough amendments for one to have moved the lines of another. */
+  public boolean mayHaveMovedLines() {
+    return amendments.size() > 1;
   }
 
   public boolean isDelivery() {

@@ -225,6 +225,9 @@ public final class OrderText {
     lines.add("");
     lines.addAll(QuoteText.lines(screen, order));
     lines.addAll(PaymentText.lines(screen, order));
+    if (order.mayHaveMovedLines()) {
+      lines.add("Amendments: " + order.amendments().size());
+    }
     if (!order.events().isEmpty()) {
       lines.add("");
       for (Order.Event event : order.events()) {

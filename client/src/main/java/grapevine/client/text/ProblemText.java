@@ -92,6 +92,14 @@ public final class ProblemText {
 
   private ProblemText() {}
 
+  /**
+   * The detail names the API's field in every language, and a user of the terminal needs other
+   * advice.
+   */
+  public static boolean haveLinesMoved(GrapevineException problem) {
+    return problem.code().equals("ORDER_CHANGED") && problem.detail().contains("shown.amendments");
+  }
+
   public static List<String> lines(Screen screen, GrapevineException problem) {
     Details details = Details.of(problem);
     List<String> lines = new ArrayList<>();
@@ -101,7 +109,11 @@ public final class ProblemText {
                 + " ("
                 + TextSanitizer.clean(problem.code())
                 + ")"));
-    if (!problem.detail().isBlank() && !DETAIL_FOR_PROGRAMS.contains(problem.code())) {
+    if (haveLinesMoved(problem)) {
+      lines.addAll(
+          screen.wrap(
+              "Dishes were added on two devices at once, so the lines have moved, and nothing was done. Count them again in grapevine show ORDER, and give the number of amendments that it prints with --amendments."));
+    } else if (!problem.detail().isBlank() && !DETAIL_FOR_PROGRAMS.contains(problem.code())) {
       lines.addAll(screen.wrap(TextSanitizer.clean(problem.detail())));
     }
     for (Quote.Issue issue : details.issues()) {

@@ -4,6 +4,7 @@ import {isPaidOnline} from '../payments/due.js';
 import {managerDecidesNotice} from '../payments/manager-decides.js';
 import {put} from '../shared/api.js';
 import {button, checkbox, collapsible, field, fill, h, submitted, trying, unlessBusy} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
 import {dishName, money} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {cancelForm, dishesIn} from './cards.js';
@@ -27,7 +28,7 @@ export function shortening(order, command) {
       left[0].input.focus();
     } else if (await soldOut.save()) {
       await command('shorten', {lines: changed(), reason: why.input.value.trim() || undefined,
-        shown: order.amendments?.length > 0 ? {amendments: order.amendments.length} : undefined});
+        shown: isAvailable('movedLines') && order.amendments?.length > 0 ? {amendments: order.amendments.length} : undefined});
     }
   };
   const form = h('form', {class: 'reason', hidden: true, onsubmit: submitted(() => unlessBusy(form, submit)), oninput: () => isDone || soldOut.offer(changed())},

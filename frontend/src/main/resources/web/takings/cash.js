@@ -6,6 +6,7 @@ import {saving} from '../restaurants/kitchen-form.js';
 import {amountInput, penceOf, scaled, withSymbol} from '../shared/amounts.js';
 import {newKey, post} from '../shared/api.js';
 import {button, choiceOf, confirmed, field, fill, h, notice, trying} from '../shared/dom.js';
+import {isAvailable} from '../shared/features.js';
 import {money, when} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
 import {address} from '../shared/router.js';
@@ -178,7 +179,7 @@ function cashUpForm(expectedPence, {path, day, read, changed}) {
       return cashInTillPence === expectedPence ? undefined : changed('counted');
     }
     try {
-      await post(`${path}/cash-ups`, {...body, expectedCashPence: cashInTillPence}, {key: newKey()});
+      await post(`${path}/cash-ups`, {...body, expectedCashPence: isAvailable('confirmedCashUps') ? cashInTillPence : undefined}, {key: newKey()});
     } catch (problem) {
       if (['TILL_CHANGED', 'ALREADY_CASHED_UP'].includes(problem.code)) {
         return cashUp(body, cashInTillPence);

@@ -68,7 +68,7 @@ public record HandOverRequest(
    *
    * @param tapIds the taps of the order's hand-overs; empty if they are not known
    */
-  public boolean repeatsPayment(Order order, List<Long> tapIds, long tapId) {
+  public boolean takesPaymentTwice(Order order, List<Long> tapIds, long tapId) {
     boolean takesWhatWasShown =
         payments == null
             && shown != null

@@ -111,16 +111,23 @@ public final class LateSalePricing {
                 Translator.of(region, null))
             .quote();
     TaxRate shared = rateOfAllDishes(kitchen, current);
-    LateSalePricing whole = new LateSalePricing(basket, charged, quote);
+    LateSalePricing withWithdrawnDishes = new LateSalePricing(basket, charged, quote);
     for (int line : offMenuLines) {
       boolean isUnknown = kitchen.dish(lines.get(line).itemId()).isEmpty();
-      dishRates.compute(line, (same, old) -> isUnknown ? shared : whole.dishRates.get(line));
+      dishRates.compute(
+          line, (same, old) -> isUnknown ? shared : withWithdrawnDishes.dishRates.get(line));
       optionRates.removeIf(option -> option.line() == line);
-      whole.optionRates.stream().filter(option -> option.line() == line).forEach(optionRates::add);
-      List<QuotedLine.Part> parts = whole.lines.get(line).parts();
+      withWithdrawnDishes.optionRates.stream()
+          .filter(option -> option.line() == line)
+          .forEach(optionRates::add);
+      List<QuotedLine.Part> parts = withWithdrawnDishes.lines.get(line).parts();
       for (int i = 0; i < parts.size(); i++) {
         addPartAsOption(
-            line, parts.get(i), parts.get(i).sharePence(), whole.partRates.get(line), i);
+            line,
+            parts.get(i),
+            parts.get(i).sharePence(),
+            withWithdrawnDishes.partRates.get(line),
+            i);
       }
     }
   }

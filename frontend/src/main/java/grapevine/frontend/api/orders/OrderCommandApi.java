@@ -147,12 +147,12 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
       ApiCallContext call, HandOverRequest request, OrderQuery.FoundOrder found) {
     return request != null
         && !found.handOverTapIds().contains(tapId(call, request, found))
-        && (request.bringsMoneyTo(found.order()) || repeatsPayment(call, request, found));
+        && (request.bringsMoneyTo(found.order()) || takesPaymentTwice(call, request, found));
   }
 
-  private static boolean repeatsPayment(
+  private static boolean takesPaymentTwice(
       ApiCallContext call, HandOverRequest request, OrderQuery.FoundOrder found) {
-    return request.repeatsPayment(
+    return request.takesPaymentTwice(
         found.order(), found.handOverTapIds(), tapId(call, request, found));
   }
 
@@ -281,7 +281,7 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
                 ? taken
                 : taken.withTapId(tapId(call, request, found)));
     Discrepancies discrepancies = new Discrepancies(call, tap, order.restaurantId(), order.id());
-    if (request.contradicts(order) || repeatsPayment(call, request, found)) {
+    if (request.contradicts(order) || takesPaymentTwice(call, request, found)) {
       return discrepancies
           .recordSecondHandOver(order, facts)
           .thenCompose(recorded -> OrderApi.changed(call));

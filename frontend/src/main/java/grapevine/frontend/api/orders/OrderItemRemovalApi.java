@@ -207,12 +207,14 @@ record OrderItemRemovalApi(ClusterEndpointWrapper calls, PinCheck pins) {
       ApiCallContext call, Body body, OrderQuery.FoundOrder found) {
     Order order = found.order();
     // Until the upgrade is finished, the answer does not say which amendments were concurrent.
-    boolean isUnknown =
+    boolean mayAnyAddedLineHaveMoved =
         call.level() < FeatureLevel.AMBIGUOUS_LINES
             && body.shown != null
             && body.shown.amendments() != null;
     Integer first =
-        isUnknown ? Integer.valueOf(order.placedLineCount()) : found.firstAmbiguousLine();
+        mayAnyAddedLineHaveMoved
+            ? Integer.valueOf(order.placedLineCount())
+            : found.firstAmbiguousLine();
     if (body.lines.stream()
         .anyMatch(it -> Shown.mayMeanAnotherDish(body.shown, it.line(), order, first))) {
       throw ProblemCode.ORDER_CHANGED.refused(Shown.LINES_MOVED);

@@ -7,6 +7,7 @@ import grapevine.common.time.TestClock;
 import grapevine.ordering.Bounds;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.Collections;
@@ -77,6 +78,24 @@ class ReceiptPageTest {
             Customer.send("GET", shop.home + "/v1/restaurants/" + shop.id + "/vat", "", shop.owner)
                 .findValuesAsText("percent"))
         .containsExactly("5", "20", "0");
+  }
+
+  @Test
+  void the_form_of_a_new_dish_offers_the_rates_that_were_entered_ahead() {
+    OpenShop shop = OpenShop.inDurham(cluster.frontEnd(1), "Growing Cafe", "Gus");
+    shop.addDish("{'category':'Pies','name':'Pie','pricePence':600}");
+    String firstDay = LocalDate.now(ZoneOffset.UTC).plusYears(2).toString();
+    shop.at(
+        "PUT",
+        "/vat",
+        "{'number':'GB123456789','address':'Here','rates':[{'of':'ALL_DISHES','percent':20,'firstDay':'%s'}]}"
+            .formatted(firstDay));
+    Workers.logIn(browser, shop.home + "/kitchen", "Gus");
+
+    browser.visit(shop.home + "/kitchen#/dish/" + shop.id + "?category=Cakes");
+
+    browser.awaitText("#dish-tax", "20% (as on Pie)");
+    assertThat(browser.complaints()).isEmpty();
   }
 
   @Test

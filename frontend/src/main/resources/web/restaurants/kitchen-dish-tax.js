@@ -24,7 +24,7 @@ const LATER = 'later';
 export async function dishTaxField(restaurantId, {editedId, copiedId}, signal) {
   /** @type {Api<'VatSetting'>} */
   const settings = await get(`/v1/restaurants/${encodeURIComponent(restaurantId)}/vat`, {signal});
-  const all = settings.dishes.map(dish => ({dish, value: dish.percent === undefined ? '' : ratesKey(dish, settings)}));
+  const all = settings.dishes.map(dish => ({dish, value: dish.percent === undefined && plannedRates(dish, settings).length === 0 ? '' : ratesKey(dish, settings)}));
   const known = all.find(({dish}) => dish.id === (editedId ?? copiedId));
   // The dish itself comes first, because a copy also gets the rates of its choices.
   const rated = [...known ? [known] : [], ...all].filter(({value}) => value);
@@ -32,10 +32,10 @@ export async function dishTaxField(restaurantId, {editedId, copiedId}, signal) {
     return null;
   }
   const kinds = rated.filter(({value}, index) => rated.findIndex(other => other.value === value) === index);
-  const unused = [...new Set([...region.taxRates ?? [], 0])].filter(percent => kinds.every(({dish}) => dish.percent !== percent));
+  const unused = [...new Set([...region.taxRates ?? [], 0])].filter(percent => kinds.every(({dish}) => (dish.percent ?? plannedRates(dish, settings)[0].percent) !== percent));
   const choices = [
     ...kinds.map(({dish, value}) => {
-      const group = ratesText(taxesOf(dish.percent, dish.taxes));
+      const group = ratesText(dish.percent === undefined ? plannedRates(dish, settings) : taxesOf(dish.percent, dish.taxes));
       return [value, dish.id === editedId ? group : t('{{group}} (as on {{dish}})', {group, dish: dish.name})];
     }),
     ...unused.map(percent => [String(percent), ratesText([{percent}])])];
@@ -62,6 +62,10 @@ export async function dishTaxField(restaurantId, {editedId, copiedId}, signal) {
     },
   });
 }
+
+/** @type {(dish: Dish, settings: Api<'VatSetting'>) => {name?: string, percent: number}[]} The first rates that were entered ahead for a dish. */
+const plannedRates = (dish, {changes = []}) => changes.filter(({of, which, percent}) => of === 'DISH' && which === dish.id && percent !== undefined)
+  .filter(({firstDay}, _, all) => firstDay === all[0].firstDay).map(({name, percent}) => ({name, percent: Number(percent)}));
 
 /** @type {(dish: Dish, settings: Api<'VatSetting'>) => string} Equal for dishes that are taxed alike, also at a table and on later days. */
 const ratesKey = (dish, {changes = []}) => JSON.stringify([taxesOf(dish.percent, dish.taxes), taxesOf(dish.tablePercent, dish.tableTaxes),

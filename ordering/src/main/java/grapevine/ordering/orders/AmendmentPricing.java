@@ -27,12 +27,12 @@ record AmendmentPricing(BasketQueryHandler baskets) {
     }
     Order order = found.order();
     Channel channel = order.channel() == Channel.ONLINE ? Channel.TELEPHONE : order.channel();
-    Optional<Restaurant> restaurant = baskets.restaurant(order.restaurantId(), channel);
+    AmendmentRequest request = prepare.request();
+    QuoteRequest basket = request.basketFor(order, baskets.facts().region());
+    Optional<Restaurant> restaurant = baskets.restaurant(basket, channel, prepare.atMillis());
     if (restaurant.isEmpty()) {
       return BuiltInCatalogueSearch.restaurantUnknown();
     }
-    AmendmentRequest request = prepare.request();
-    QuoteRequest basket = request.basketFor(order, baskets.facts().region());
     BasketAvailability limits =
         new BasketAvailabilityReader(baskets.facts())
             .limits(basket, List.of(), prepare.atMillis())

@@ -36,6 +36,7 @@ import grapevine.ordering.vouchers.VoucherReader;
 import grapevine.ordering.vouchers.VoucherUsageLimit;
 import grapevine.ordering.webhooks.WebhookStorageSchema;
 import grapevine.protocol.CallId;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -84,7 +85,7 @@ public record BasketQueryHandler(
 
   Answer quoted(OrderQuery.GetQuote get) throws CommittedState.Outdated {
     QuoteRequest request = meant(get.request());
-    Optional<Restaurant> restaurant = restaurant(request.restaurantId(), get.channel());
+    Optional<Restaurant> restaurant = restaurant(request, get.channel(), get.atMillis());
     if (restaurant.isEmpty()) {
       return BuiltInCatalogueSearch.restaurantUnknown();
     }
@@ -106,7 +107,7 @@ public record BasketQueryHandler(
     QuoteRequest request = meant(prepare.request());
     BasketAvailability limits =
         limits(request, prepare.customerId(), prepare.channel(), prepare.atMillis());
-    Optional<Restaurant> restaurant = restaurant(request.restaurantId(), prepare.channel());
+    Optional<Restaurant> restaurant = restaurant(request, prepare.channel(), prepare.atMillis());
     Translator translator = Translator.of(facts.region(), prepare.language());
     Optional<PricedBasket> basket =
         restaurant.isEmpty()
@@ -448,7 +449,8 @@ public record BasketQueryHandler(
   }
 
   Answer slots(OrderQuery.ListSlots list) throws CommittedState.Outdated {
-    Optional<Restaurant> restaurant = restaurant(list.restaurantId());
+    Optional<Restaurant> restaurant =
+        kitchens.find(list.restaurantId()).map(ConfiguredRestaurant::restaurant);
     if (restaurant.isEmpty()) {
       return BuiltInCatalogueSearch.restaurantUnknown();
     }
@@ -471,21 +473,29 @@ public record BasketQueryHandler(
       return OrderQueryHandler.unknown();
     }
     Order order = found.get().order();
-    Optional<Restaurant> restaurant = restaurant(order.restaurantId());
+    // The query has no time, and the order's dishes were on sale on its day.
+    long soldAtMillis =
+        order.wantedAt() == null
+            ? order.lastEventMillis()
+            : Instant.parse(order.wantedAt()).toEpochMilli();
+    Optional<Restaurant> restaurant = restaurant(order.restaurantId(), soldAtMillis);
     return restaurant.isEmpty()
         ? BuiltInCatalogueSearch.restaurantUnknown()
         : new OrderQuery.FoundBasket(
             new ReorderBuilder(restaurant.get().menu(), facts.region()).basket(order));
   }
 
-  /** The restaurant as its owner runs it now. Empty if there is no such restaurant. */
-  private Optional<Restaurant> restaurant(String restaurantId) throws CommittedState.Outdated {
-    return kitchens.find(restaurantId).map(ConfiguredRestaurant::restaurant);
+  /** The restaurant with what it sells on an order's day. Empty if there is no such restaurant. */
+  private Optional<Restaurant> restaurant(String restaurantId, long forMillis)
+      throws CommittedState.Outdated {
+
+    return kitchens.find(restaurantId).map(found -> found.restaurantAt(forMillis));
   }
 
-  Optional<Restaurant> restaurant(String restaurantId, Channel channel)
+  Optional<Restaurant> restaurant(QuoteRequest basket, Channel channel, long atMillis)
       throws CommittedState.Outdated {
-    return restaurant(restaurantId)
+    long forMillis = basket.wantedAtMillis() == null ? atMillis : basket.wantedAtMillis();
+    return restaurant(basket.restaurantId(), forMillis)
         .map(found -> channel == Channel.ONLINE ? found : found.forStaff(channel.isInPerson()));
   }
 

@@ -47,7 +47,7 @@ public record AssignRates(
    *
    * @param like the item whose rates it gets, including those at a table and on later days. They
    *     are not copied here, so a concurrent change of them reaches the new item too
-   * @param percent the rate that a menu file states for a dish
+   * @param percent the rate that a request or a menu file states for a dish
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Assignment(TaxedItem to, @Nullable TaxedItem like, @Nullable TaxRate percent) {

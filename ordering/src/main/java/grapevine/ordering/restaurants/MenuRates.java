@@ -34,7 +34,7 @@ public record MenuRates(Vat vat, List<TaxedItem> offSale, Assigned assigned) {
   public MenuRates {
     Map<String, TaxRate> rated = vat.percents();
     offSale =
-        vat.applies() && !rated.isEmpty()
+        taxesDishes(vat)
             ? offSale.stream()
                 .filter(item -> item.choiceId() != null || !rated.containsKey(item.itemId()))
                 .distinct()
@@ -46,11 +46,21 @@ public record MenuRates(Vat vat, List<TaxedItem> offSale, Assigned assigned) {
    * The {@link AssignRates} that were read.
    *
    * @param ids 64 bits of the call id of each
-   * @param unsavedUpdates how many of them the newest {@link SetVat} has not seen
-   * @param unsaved the assignments of those, the oldest first
+   * @param unmergedUpdates how many of them the newest {@link SetVat} has not seen
+   * @param unmerged the assignments of those, the oldest first
    */
-  public record Assigned(List<Long> ids, int unsavedUpdates, List<Assignment> unsaved) {
+  public record Assigned(List<Long> ids, int unmergedUpdates, List<Assignment> unmerged) {
     public static final Assigned NONE = new Assigned(List.of(), 0, List.of());
+  }
+
+  /** Whether any dish is taxed, today or from a later day on. */
+  static boolean taxesDishes(Vat vat) {
+    return vat.applies()
+        && (!vat.percents().isEmpty() || vat.changes().stream().anyMatch(MenuRates::ratesDish));
+  }
+
+  private static boolean ratesDish(Vat.Change change) {
+    return change.of() == Vat.Subject.DISH && change.percent() != null;
   }
 
   static MenuRates of(String restaurantId, CommittedState committed)
@@ -69,7 +79,7 @@ public record MenuRates(Vat vat, List<TaxedItem> offSale, Assigned assigned) {
                 set -> set.restaurantId().equals(restaurantId));
     Set<Long> seen = new HashSet<>(saved.map(SetVat::seenAssignments).orElse(List.of()));
     List<Long> ids = new ArrayList<>();
-    List<AssignRates> unsaved = new ArrayList<>();
+    List<AssignRates> unmerged = new ArrayList<>();
     for (OperationRow row :
         committed.newest(
             RowIndex.SUBJECT,
@@ -81,19 +91,19 @@ public record MenuRates(Vat vat, List<TaxedItem> offSale, Assigned assigned) {
       if (!seen.contains(row.callId().high())) {
         row.as(AssignRates.class)
             .filter(update -> update.restaurantId().equals(restaurantId))
-            .ifPresent(update -> unsaved.add(0, update));
+            .ifPresent(update -> unmerged.add(0, update));
       }
     }
-    List<Assignment> all = unsaved.stream().flatMap(it -> it.assignments().stream()).toList();
+    List<Assignment> all = unmerged.stream().flatMap(it -> it.assignments().stream()).toList();
     MenuRates rates =
         new MenuRates(
             saved.map(SetVat::vat).orElse(Vat.NONE),
             saved.map(SetVat::offSale).orElse(List.of()),
-            new Assigned(ids, unsaved.size(), all));
+            new Assigned(ids, unmerged.size(), all));
     // Most days have several updates, and each pass copies all rates.
     Map<String, List<Assignment>> byDay = new TreeMap<>();
     String day = "";
-    for (AssignRates update : unsaved) {
+    for (AssignRates update : unmerged) {
       day = update.day().compareTo(day) > 0 ? update.day() : day;
       byDay.computeIfAbsent(day, any -> new ArrayList<>()).addAll(update.assignments());
     }
@@ -159,21 +169,28 @@ public record MenuRates(Vat vat, List<TaxedItem> offSale, Assigned assigned) {
             changes.stream().filter(it -> it.isFor(like)).map(it -> it.copyFor(to)).toList();
         changes.removeIf(it -> it.isFor(to));
         changes.addAll(copies);
+        // Until the shop's first rates begin, all dishes are sold without one.
+        if (dishes.isEmpty() && copies.stream().anyMatch(MenuRates::ratesDish)) {
+          waiting.remove(to);
+        }
       }
     }
     return new MenuRates(
         vat.withRates(dishes, atTable, choices, changes), List.copyOf(waiting), assigned);
   }
 
-  /** Whether a {@link SetVat} must save the assignments, before there are too many to read. */
-  public boolean needsSaving() {
-    return assigned.unsavedUpdates > UPDATES_MAX * 2 / 3
-        || assigned.unsaved.size() > 5 * AssignRates.ASSIGNMENTS_MAX;
+  /**
+   * Whether a {@link SetVat} must merge the assignments into the settings, before there are too
+   * many to read.
+   */
+  public boolean hasTooManyUnmerged() {
+    return assigned.unmergedUpdates > UPDATES_MAX * 2 / 3
+        || assigned.unmerged.size() > 5 * AssignRates.ASSIGNMENTS_MAX;
   }
 
   /**
    * The update that saves these rates, without those of items that the menu lacks. An item gets its
-   * rate before it joins the menu, so the unsaved assignments to such items are kept.
+   * rate before it joins the menu, so the unmerged assignments to such items are kept.
    *
    * @param menu the ids of the choices that have a price, by the id of each dish
    */
@@ -187,7 +204,7 @@ public record MenuRates(Vat vat, List<TaxedItem> offSale, Assigned assigned) {
         vat.only(menu.keySet(), (dish, choice) -> isInMenu.test(new TaxedItem(dish, choice)));
     MenuRates saved =
         new MenuRates(kept, offSale.stream().filter(isInMenu).toList(), assigned)
-            .with(assigned.unsaved.stream().filter(it -> !isInMenu.test(it.to())).toList());
+            .with(assigned.unmerged.stream().filter(it -> !isInMenu.test(it.to())).toList());
     return new SetVat(restaurantId, saved.vat, atMillis, saved.offSale, assigned.ids);
   }
 }

@@ -104,7 +104,7 @@ public record RestaurantConfiguration(
   }
 
   /** The menu without these dishes and choices. */
-  RestaurantConfiguration without(Set<TaxedItem> gone) {
+  RestaurantConfiguration withoutItems(Set<TaxedItem> gone) {
     if (gone.isEmpty()) {
       return this;
     }

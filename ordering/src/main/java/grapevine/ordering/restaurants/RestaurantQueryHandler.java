@@ -196,7 +196,7 @@ public record RestaurantQueryHandler(
         MealDeals.shown(
             stock.applyTo(
                 run.get()
-                    .restaurant()
+                    .restaurantAt(get.atMillis())
                     .menu()
                     .withoutKitchenNames()
                     .at(get.atMillis(), run.get().restaurant().region().zone())),

@@ -44,9 +44,22 @@ public final class RestaurantReader {
    * A restaurant, and the owner's view of it.
    *
    * @param edited empty while nobody has edited it
+   * @param waitingRates empty unless something is off sale while rates wait for their first day
    */
   public record ConfiguredRestaurant(
-      Restaurant restaurant, Optional<RestaurantConfiguration> edited) {
+      Restaurant restaurant,
+      Optional<RestaurantConfiguration> edited,
+      Optional<MenuRates> waitingRates) {
+    /** The restaurant with the dishes that are on sale at this time. */
+    public Restaurant restaurantAt(long millis) {
+      if (waitingRates.isEmpty()) {
+        return restaurant;
+      }
+      MenuRates rates = waitingRates.get().on(Vat.dayAt(millis, restaurant.region().zone()));
+      RestaurantConfiguration onSale = kitchen().withoutItems(rates.offSaleIn(kitchen()));
+      return restaurant.runAs(onSale, restaurant.menu().demo(), restaurant.autoPause());
+    }
+
     public RestaurantConfiguration kitchen() {
       return edited.orElseGet(restaurant::kitchen);
     }
@@ -184,7 +197,7 @@ public final class RestaurantReader {
         committed.isAny(RowIndex.AUDIENCE, RestaurantKeys.editsOf(id))
             || committed.isAny(RowIndex.AUDIENCE, RestaurantKeys.dishesOf(id));
     if (!isEdited) {
-      return new ConfiguredRestaurant(named, Optional.empty());
+      return new ConfiguredRestaurant(named, Optional.empty(), Optional.empty());
     }
     RestaurantConfiguration before = named.kitchen();
     DishReader.Dishes dishes = new DishReader(committed, registers, id).read(before.dishes());
@@ -201,10 +214,12 @@ public final class RestaurantReader {
             dishes.optionGroups(),
             dishes.headings());
     boolean isDemo = named.menu().demo() && !dishes.isOwnMenu();
-    RestaurantConfiguration onSale =
-        kitchen.without(MenuRates.read(id, committed).offSaleIn(kitchen));
+    MenuRates rates = MenuRates.read(id, committed);
+    RestaurantConfiguration onSale = kitchen.withoutItems(rates.offSaleIn(kitchen));
     return new ConfiguredRestaurant(
-        named.runAs(onSale, isDemo, autoPause(id)), Optional.of(kitchen));
+        named.runAs(onSale, isDemo, autoPause(id)),
+        Optional.of(kitchen),
+        Optional.of(rates).filter(it -> !it.offSale().isEmpty() && !it.vat().changes().isEmpty()));
   }
 
   private Optional<RestaurantProfile> profile(String restaurantId) throws CommittedState.Outdated {

@@ -90,7 +90,7 @@ public final class SharedRates {
       List<TaxedItem> alike = firstExamples(List.of(categoryOf(dish), WHOLE_MENU));
       if (alike.size() == 1 && hasRates(alike.get(0))) {
         all.add(new Assignment(TaxedItem.dish(dish.id()), alike.get(0), null));
-      } else if (vat.applies() && !vat.percents().isEmpty()) {
+      } else if (MenuRates.taxesDishes(vat)) {
         all.add(new Assignment(TaxedItem.dish(dish.id()), null, null));
       }
     }

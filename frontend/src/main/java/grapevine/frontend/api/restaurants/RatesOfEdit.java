@@ -89,7 +89,7 @@ final class RatesOfEdit {
 
   private Operation update() {
     String id = after.restaurantId();
-    if (call.level() >= FeatureLevel.ASSIGNED_RATES && !result.needsSaving()) {
+    if (call.level() >= FeatureLevel.ASSIGNED_RATES && !result.hasTooManyUnmerged()) {
       return new AssignRates(id, day.toString(), assignments, call.nowMillis());
     }
     return VatRequest.saving(result, after, call.nowMillis());

@@ -82,18 +82,13 @@ record VatApi(ClusterEndpointWrapper calls) {
 
   /**
    * @param rates as they are today
-   * @param offSale also has the dishes whose first rate was entered ahead, and has begun since.
-   *     They stay off sale until the settings are saved again
    */
   private record VatSettings(
       RestaurantConfiguration kitchen, MenuRates rates, Set<TaxedItem> offSale, Region region) {
     static VatSettings today(
-        ApiCallContext call, RestaurantConfiguration kitchen, MenuRates rates) {
-      return new VatSettings(
-          kitchen,
-          rates.on(Vat.dayAt(call.nowMillis(), call.zone())),
-          rates.offSaleIn(kitchen),
-          call.region());
+        ApiCallContext call, RestaurantConfiguration kitchen, MenuRates stored) {
+      MenuRates rates = onToday(call, stored);
+      return new VatSettings(kitchen, rates, rates.offSaleIn(kitchen), call.region());
     }
 
     Reply reply() {
@@ -185,9 +180,14 @@ record VatApi(ClusterEndpointWrapper calls) {
             });
   }
 
+  private static MenuRates onToday(ApiCallContext call, MenuRates stored) {
+    return stored.on(Vat.dayAt(call.nowMillis(), call.zone()));
+  }
+
+  /** The rates as they are today. */
   static CompletableFuture<MenuRates> rates(ApiCallContext call, String restaurantId) {
     return call.ask(new RestaurantQuery.GetVat(restaurantId))
-        .thenApply(seen -> seen.answer().rates());
+        .thenApply(seen -> onToday(call, seen.answer().rates()));
   }
 
   private static CompletableFuture<VatSettings> stated(ApiCallContext call, Permission needed) {

@@ -170,6 +170,42 @@ class NewDishRatesTest {
   }
 
   @Test
+  void a_dish_goes_on_sale_on_the_first_day_of_its_rate() {
+    frontEnd.cluster().raiseLevel();
+    shop.setClock("2027-01-20T12:00:00Z");
+    mixRates();
+    String cake = done(add("")).path("id").asText();
+    setRates("{'of':'HEADING','which':'Cakes','percent':20,'firstDay':'2027-01-21'}");
+    assertThat(onSale()).containsExactly("Pie", "Ale");
+
+    shop.setClock("2027-01-21T12:00:00Z");
+
+    assertThat(onSale()).containsExactly("Pie", "Ale", "Cake");
+    assertThat(shop.get("/vat").findValues("offSale")).isEmpty();
+    assertThat(shop.get("/menu/items").findValues("needsTaxRate")).isEmpty();
+    assertThat(shop.get("/menu/items/" + cake).has("needsTaxRate")).isFalse();
+    assertThat(done(shop.order("ann", shop.basket(cake))).at("/vat/0/vatPence").asInt())
+        .isEqualTo(50);
+  }
+
+  @Test
+  void a_new_dish_needs_a_rate_although_the_first_rates_have_not_begun() {
+    frontEnd.cluster().raiseLevel();
+    shop.setClock("2027-01-20T12:00:00Z");
+    setRates(
+        "{'of':'HEADING','which':'Drinks','percent':20,'firstDay':'2027-02-01'},"
+            + "{'of':'HEADING','which':'Pies','percent':0,'firstDay':'2027-02-01'}");
+    shop.addDish("Pies", "Pasty", 300);
+
+    assertThat(done(add("")).path("needsTaxRate").asBoolean()).isTrue();
+    assertThat(onSale()).containsExactly("Pie", "Pasty", "Ale");
+
+    shop.setClock("2027-02-01T12:00:00Z");
+    assertThat(rates()).containsExactly("Pie 0", "Pasty 0", "Ale 20", "Cake off sale");
+    assertThat(onSale()).containsExactly("Pie", "Pasty", "Ale");
+  }
+
+  @Test
   void a_new_dish_and_a_concurrent_change_of_the_rates_both_take_effect() {
     mixRates();
     shop.addDish("Pies", "Pasty", 300);

@@ -71,7 +71,7 @@ class AddedTaxApiTest {
     assertThat(shop.get("").path("taxAdded").asBoolean()).isTrue();
     String files = "/v1/restaurants/" + shop.id() + "/takings/";
     assertThat(owner().download(files + "export").lines())
-        .contains("2027-01-11,CAD,ADDED_TAX,,,,,,,PST,10,7.50,0.75");
+        .contains("2027-01-11,CAD,ADDED_TAX,,,,,,,PST,10,7.50,0.75,,,");
     assertThat(
             owner()
                 .download(files + "quickbooks?salesAccount=S&vatAccount=T&cardAccount=C")

@@ -293,25 +293,13 @@ public class PostingRules {
    */
   public void postDifference(Cause cause, long pence) {
     EntryKind kind = pence > 0 ? EntryKind.REFUND_FAILED : EntryKind.REFUND_UNEXPLAINED;
-    move(cause, kind, ONLINE, UNPAID, pence);
+    account.add(Entry.moving(cause, kind, Transfer.rerouting(ONLINE, UNPAID, pence)));
   }
 
   /** Staff have paid what was owed for a failed refund. */
   public void repay(Cause cause, ReportedPaymentMethod method, long pence) {
-    move(cause, EntryKind.REFUND_REPAID, UNPAID, method, pence);
-  }
-
-  /** A refund goes back by another method than was posted. */
-  private void move(
-      Cause cause,
-      EntryKind kind,
-      ReportedPaymentMethod from,
-      ReportedPaymentMethod to,
-      long pence) {
-    Transfer before = Transfer.returning(ONLINE, from, pence);
-    account.add(
-        Entry.moving(
-            cause, kind, List.of(before.reversed(), Transfer.returning(ONLINE, to, pence))));
+    EntryKind kind = EntryKind.REFUND_REPAID;
+    account.add(Entry.moving(cause, kind, Transfer.rerouting(UNPAID, method, pence)));
   }
 
   /**

@@ -36,6 +36,7 @@ public final class Settlement {
   private final Account account;
 
   private final long disputedPence;
+  private final long keptDuePence;
 
   /** The credit notes that a higher price withdraws, in full or in part. */
   private final List<Credit> reversedNotes = new ArrayList<>();
@@ -48,10 +49,16 @@ public final class Settlement {
   /**
    * @param unpaidRefunds the ids of the refunds that the provider has not paid
    * @param disputedPence what the customer's bank has taken back, which is not paid out again
+   * @param isOpen whether somebody may be collecting what is due, so nothing is set off against it
    * @param pricePence is cut to the price of what the order contains
    */
   public Settlement(
-      PostingRules rules, Set<String> unpaidRefunds, long disputedPence, long pricePence) {
+      PostingRules rules,
+      Set<String> unpaidRefunds,
+      long disputedPence,
+      boolean isOpen,
+      long pricePence) {
+    keptDuePence = isOpen ? Math.max(0, rules.openPence()) : 0;
     this.disputedPence = disputedPence;
     this.rules = rules;
     account = rules.account();
@@ -90,7 +97,8 @@ public final class Settlement {
   /** What the customer has really paid online beyond the new price. */
   private long surplusPence() {
     return rules.onlineShareOf(
-        -openPence(account.owedPence()), account.leftOf(ONLINE) + account.owedPence());
+        keptDuePence - openPence(account.owedPence()),
+        account.leftOf(ONLINE) + account.owedPence());
   }
 
   private long openPence(long moreOnlinePence) {

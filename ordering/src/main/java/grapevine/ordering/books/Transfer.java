@@ -40,6 +40,13 @@ public record Transfer(
     return new Transfer(payment, method, null, -pence);
   }
 
+  /** A refund of the online payment goes back by another method than was posted. */
+  static List<Transfer> rerouting(
+      ReportedPaymentMethod from, ReportedPaymentMethod to, long pence) {
+    ReportedPaymentMethod online = ReportedPaymentMethod.ONLINE;
+    return List.of(returning(online, from, pence).reversed(), returning(online, to, pence));
+  }
+
   public static long sum(List<Transfer> transfers) {
     long pence = 0;
     for (Transfer transfer : transfers) {

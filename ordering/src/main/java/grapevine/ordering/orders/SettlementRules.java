@@ -63,7 +63,8 @@ public record SettlementRules(OrderAccount order) {
             .filter(it -> it.state() == Refund.State.CANCELLED)
             .map(Refund::id)
             .collect(Collectors.toSet());
-    return new Settlement(order.rules(), unpaid, order.paying().disputedPence(), soldPence);
+    long disputedPence = order.paying().disputedPence();
+    return new Settlement(order.rules(), unpaid, disputedPence, !order.wasCompleted(), soldPence);
   }
 
   private SettlementOffer offer(List<Settlement> choices) {

@@ -118,26 +118,19 @@ public record PaymentRules(ForcedState state) {
   }
 
   ForcedResult repaid(MarkRefundRepaid mark) {
-    Optional<Payment> payment = find(mark.orderId()).map(this::current);
-    Optional<Refund> failed =
-        payment
-            .flatMap(found -> found.refund(mark.refundId()))
-            .filter(refund -> payment.get().mayRepay(refund));
-    if (failed.isEmpty()) {
+    Payment payment = find(mark.orderId()).map(this::current).orElse(null);
+    Refund owed = payment == null ? null : payment.refund(mark.refundId()).orElse(null);
+    if (owed == null || !payment.mayRepay(owed)) {
       return ForcedResult.SUPERSEDED;
     }
-    Refund owed = failed.get();
     long atMillis = Objects.requireNonNullElse(mark.atMillis(), owed.atMillis());
     Cause cause = new Cause(atMillis, List.of(), null, mark.method());
-    if (payment.get().surprises() == null) {
-      return new ReleasedPaymentRules(state).repaid(payment.get(), owed, cause);
+    if (payment.surprises() == null) {
+      return new ReleasedPaymentRules(state).repaid(payment, owed, cause);
     }
-    List<Refund> refunds = new ArrayList<>(payment.get().refunds());
+    List<Refund> refunds = new ArrayList<>(payment.refunds());
     refunds.replaceAll(refund -> refund.equals(owed) ? owed.inPlaceOfProvider() : refund);
-    keep(
-        payment.get().with(refunds),
-        cause,
-        List.of(cause.item(Kind.REPAID, owed.id(), owed.pence())));
+    keep(payment.with(refunds), cause, List.of(cause.item(Kind.REPAID, owed.id(), owed.pence())));
     return ForcedResult.DONE;
   }
 

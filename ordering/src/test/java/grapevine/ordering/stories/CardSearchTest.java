@@ -116,6 +116,18 @@ class CardSearchTest {
     assertThat(search(Rules.CURRENT, 8, events, caps)).isEmpty();
   }
 
+  /** Seed 13082049. */
+  @Test
+  void a_settlement_sets_nothing_off_against_what_a_driver_may_be_collecting() {
+    CardStory open =
+        CardStory.told(
+            Rules.CURRENT, Start.Paying.IDEAL, READY, CANCEL, REOPEN, REFUND_IS_CANCELLED);
+
+    assertThat(CardStory.continued(open, SETTLE).balance().duePence())
+        .isPositive()
+        .isEqualTo(open.balance().duePence());
+  }
+
   private static List<String> search(
       Rules rules, int length, Set<CardEvent> events, Map<CardEvent.Kind, Integer> caps) {
     return search(rules + " rules", paying -> CardStory.told(rules, paying), length, events, caps);

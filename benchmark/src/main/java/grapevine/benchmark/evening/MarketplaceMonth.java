@@ -2,6 +2,7 @@ package grapevine.benchmark.evening;
 
 import grapevine.common.region.Region;
 import grapevine.ordering.BusinessDay;
+import grapevine.ordering.marketplace.CourierFee;
 import grapevine.ordering.marketplace.MarketplaceTerms;
 import grapevine.ordering.marketplace.MarketplaceTerms.Party;
 import grapevine.ordering.marketplace.SetMarketplaceTerms;
@@ -20,6 +21,9 @@ final class MarketplaceMonth {
 
   /** A statement also reads the cash of the next month, so this must be well before the other. */
   static final YearMonth WARM_UP = MEASURED.minusMonths(3);
+
+  static final CourierFee COURIER_FEE =
+      new CourierFee(Party.COURIER, SyntheticCountry.DELIVERY_FEE_PENCE);
 
   /** The warm-up has this many days of orders, and so has the month after the measured one. */
   private static final int EXTRA_DAYS = 3;

@@ -52,7 +52,10 @@ record MarketplaceOrder(
         new OrderBillingTerms(
             method, null, null, null, breakdown, null, null, null, null, null, null, null);
     Bill bill =
-        new Bill(AppliedOffer.totalPence(offers), SERVICE_FEE_PENCE, terms.withCurrentRules());
+        new Bill(
+            AppliedOffer.totalPence(offers),
+            SERVICE_FEE_PENCE,
+            terms.withCurrentRules().with(MarketplaceMonth.COURIER_FEE));
     boolean isCashHandedIn = isCash && random.nextInt(CASH_KEPT_ONE_IN) != 0;
     return new MarketplaceOrder(
         name, meal, bill, method, isCashHandedIn, random.nextInt(REFUND_ONE_IN) == 0);

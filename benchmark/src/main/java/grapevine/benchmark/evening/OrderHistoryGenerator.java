@@ -18,6 +18,8 @@ import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.PasswordHash;
 import grapevine.ordering.accounts.SetRestaurantOwner;
 import grapevine.ordering.deliveries.ClaimDelivery;
+import grapevine.ordering.marketplace.CourierFee;
+import grapevine.ordering.marketplace.PayPromise;
 import grapevine.ordering.orders.ActorRole;
 import grapevine.ordering.orders.OrderBillingTerms;
 import grapevine.ordering.orders.OrderCommand;
@@ -193,6 +195,10 @@ final class OrderHistoryGenerator {
       throws IOException {
     String id = SyntheticCountry.orderId(name);
     String guest = SyntheticCountry.guest(name);
+    String courier = meal.courier().account().id();
+    CourierFee fee = bill.terms == null ? null : bill.terms.courierFee();
+    // Every tip is paid at the door, so none is promised.
+    PayPromise promise = fee == null ? null : new PayPromise(courier, fee, 0);
     long atMillis = placedAtMillis;
     for (OrderStep step : steps) {
       Operation operation =
@@ -200,10 +206,8 @@ final class OrderHistoryGenerator {
             case PLACE -> place(id, guest, meal, bill, atMillis);
             case CLAIM ->
                 new ClaimDelivery(
-                    id,
-                    meal.courier().account().id(),
-                    country.sizes.statements() == null ? null : true,
-                    null);
+                    id, courier, country.sizes.statements() == null ? null : true, promise);
+            case PICK_UP -> pickUp(id, promise == null ? null : courier, atMillis);
             default ->
                 new OrderCommand(
                     id, null, step.by, OrderCommandKind.valueOf(step.name()), null, atMillis);
@@ -211,6 +215,27 @@ final class OrderHistoryGenerator {
       write(DerivedIds.callId(guest, step.word), operation);
       atMillis += STEP_MILLIS;
     }
+  }
+
+  /**
+   * @param earner null unless the claim has promised a pay
+   */
+  private static Operation pickUp(String id, String earner, long atMillis) {
+    OrderCommand.Closing closing =
+        earner == null ? null : new OrderCommand.Closing(List.of(), null, null, null, null, earner);
+    return new OrderCommand(
+        id,
+        null,
+        ActorRole.COURIER,
+        OrderCommandKind.PICK_UP,
+        null,
+        atMillis,
+        null,
+        null,
+        null,
+        null,
+        null,
+        closing);
   }
 
   private Operation place(String id, String guest, Meal meal, Bill bill, long atMillis) {

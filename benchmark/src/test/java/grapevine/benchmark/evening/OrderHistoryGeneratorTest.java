@@ -7,7 +7,9 @@ import grapevine.common.region.Region;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.ApproveCourier;
+import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.marketplace.SetMarketplaceTerms;
+import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.takings.HandInCash;
@@ -54,7 +56,15 @@ class OrderHistoryGeneratorTest {
     assertThat(ofMonth)
         .hasSize(500)
         .anyMatch(it -> it.discountPence() > 0)
-        .anyMatch(it -> it.tipPence() > 0);
+        .anyMatch(it -> it.tipPence() > 0)
+        .allMatch(it -> it.courierFee() != null);
+    assertThat(all)
+        .filteredOn(ClaimDelivery.class::isInstance)
+        .isNotEmpty()
+        .allMatch(it -> ((ClaimDelivery) it).promise() != null);
+    assertThat(all)
+        .filteredOn(it -> it instanceof OrderCommand command && command.pickedUpBy() != null)
+        .hasSizeGreaterThan(500);
     assertThat(all)
         .hasAtLeastOneElementOfType(SetMarketplaceTerms.class)
         .hasAtLeastOneElementOfType(RefundOrder.class)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.client.endtoend.RunningCluster;
 import java.nio.file.Path;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,17 @@ import org.junit.jupiter.api.io.TempDir;
 /** An operator sets a marketplace's terms, and everybody reads their own amount. */
 @NullMarked
 class StatementsPageTest {
+  /** Makes the page hear of a serious problem, which this healthy cluster does not have. */
+  private static final String RAISE_ALERT =
+      """
+      return $modules.load('office/problem-strip.js').then(({PROBLEMS, problemsChanged}) => {
+        const real = window.fetch;
+        const problems = [{code: 'NO_BACKUP', severity: 'SERIOUS', message: 'Your orders have no backup.'}];
+        window.fetch = async (url, options) => String(url).endsWith(PROBLEMS) ? Response.json({problems}) : real(url, options);
+        problemsChanged();
+      })
+      """;
+
   @TempDir static Path folder;
 
   @RegisterExtension
@@ -101,6 +113,31 @@ class StatementsPageTest {
         .singleElement()
         .asString()
         .contains("/v1/marketplace-terms", "409");
+  }
+
+  @Test
+  void a_printed_statement_has_none_of_the_operators_alerts() {
+    String home = cluster.frontEnd(1);
+    Workers.putAsOperator(home + "/v1/settings", "{\"business\":\"MARKETPLACE\"}");
+    Workers.account(home, "Pat", "OPERATOR");
+    OpenShop ash = OpenShop.inDurham(home, "The Ash", "Asha");
+
+    Workers.logIn(browser, home + "/office", "Pat");
+    Workers.open(browser, "Money", "Statements");
+    assertOnlyTheStatementIsPrinted("#problem-strip p");
+
+    browser.visit(home + "/kitchen#/statement/" + ash.id);
+    assertOnlyTheStatementIsPrinted("#status");
+  }
+
+  private void assertOnlyTheStatementIsPrinted(String alert) {
+    browser.find(".statement h1");
+    browser.run(RAISE_ALERT);
+    browser.find(alert);
+    browser.driver().executeCdpCommand("Emulation.setEmulatedMedia", Map.of("media", "print"));
+    assertThat(browser.isShown(alert)).isFalse();
+    assertThat(browser.isShown(".statement h1")).isTrue();
+    browser.driver().executeCdpCommand("Emulation.setEmulatedMedia", Map.of("media", ""));
   }
 
   @Test

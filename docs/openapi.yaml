@@ -11560,7 +11560,7 @@ components:
       required: [feePence, tipPence]
       properties:
         feePence: {type: integer}
-        tipPence: {type: integer, description: 'After the hand-over, it includes a tip at the door'}
+        tipPence: {type: integer, description: 'The tip that was paid online. After the hand-over, it includes a tip at the door'}
     ClaimRequest:
       type: object
       additionalProperties: false
@@ -11578,7 +11578,7 @@ components:
     DeliveryEarning:
       type: object
       additionalProperties: false
-      required: [courierId, to, feePence, tipPence, promised, latePickUp, deductedPence]
+      required: [courierId, to, feePence, tipPence, promised, latePickUp, delivered, deductedPence]
       properties:
         courierId: {$ref: '#/components/schemas/Id'}
         to: {enum: [RESTAURANT, OPERATOR, COURIER], description: 'Who gets the fee and the tip'}
@@ -11586,13 +11586,14 @@ components:
         tipPence: {type: integer}
         promised: {type: boolean, description: 'False for an order of 0.8.0 or earlier, whose amounts follow its refunds'}
         latePickUp: {type: boolean, description: 'Whether the pick-up arrived after the courier had lost the delivery'}
+        delivered: {type: boolean, description: 'Whether this courier has handed the food to the customer'}
         deductedPence: {type: integer}
         reason: {$ref: '#/components/schemas/DeductionReason'}
         currency: {type: string}
     StatementDelivery:
       type: object
       additionalProperties: false
-      required: [orderId, number, day, courierId, to, feePence, tipPence, promised, latePickUp, deductedPence, owedPence]
+      required: [orderId, number, day, courierId, to, feePence, tipPence, promised, latePickUp, delivered, deductedPence, owedPence]
       properties:
         orderId: {$ref: '#/components/schemas/Id'}
         number: {type: string}
@@ -11603,6 +11604,7 @@ components:
         tipPence: {type: integer}
         promised: {type: boolean, description: 'False for an order of 0.8.0 or earlier, whose amounts follow its refunds'}
         latePickUp: {type: boolean, description: 'Whether the pick-up arrived after the courier had lost the delivery'}
+        delivered: {type: boolean, description: 'Whether this courier has handed the food to the customer'}
         deductedPence: {type: integer}
         reason: {$ref: '#/components/schemas/DeductionReason'}
         owedPence: {type: integer, description: 'What the operator owes the courier for it'}
@@ -11725,7 +11727,7 @@ components:
         number: {type: string}
         day: {type: string}
         courierId: {$ref: '#/components/schemas/Id', description: 'Present if a public courier has picked it up'}
-        earnings: {type: array, items: {$ref: '#/components/schemas/DeliveryEarning'}, description: 'Its public couriers. After a late pick-up, there can be two'}
+        earnings: {type: array, items: {$ref: '#/components/schemas/DeliveryEarning'}, description: 'Its public couriers. There are several if the delivery has changed hands'}
         soldOn: {type: string, description: 'The day of the sale. Absent if it is `day`'}
         late: {type: boolean, description: 'Whether it has changed the month after that had ended'}
         shares: {$ref: '#/components/schemas/Shares'}

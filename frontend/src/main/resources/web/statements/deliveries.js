@@ -64,11 +64,12 @@ async function readAll({month, courier, leaving}) {
 
 /** @type {(delivery: Delivery, onDeducted?: () => void) => HTMLElement} */
 function row(delivery, onDeducted) {
-  const {orderId, number, day, restaurantName, to, feePence, tipPence, promised, latePickUp, deductedPence, reason} = delivery;
+  const {orderId, number, day, restaurantName, to, feePence, tipPence, promised, latePickUp, delivered, deductedPence, reason} = delivery;
   const form = h('div', {class: 'screen-only'});
   const notes = [
     KEPT_BY[to],
     latePickUp && t('The pick-up arrived after the restaurant had reassigned or ended the delivery.'),
+    !delivered && t('The courier has not handed this order to the customer.'),
     reason && deductionText(deductedPence, reason),
   ].filter(Boolean);
   return h(

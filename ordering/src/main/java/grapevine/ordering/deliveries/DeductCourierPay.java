@@ -31,7 +31,7 @@ public record DeductCourierPay(String orderId, String courier, PayPromise.Deduct
     if (promise == null) {
       return ForcedResult.SUPERSEDED;
     }
-    state.keep(OrderStorageSchema.claimKey(orderId), claim.with(promise.with(deduction)));
+    state.keep(OrderStorageSchema.claimKey(orderId), claim.with(promise.withDeduction(deduction)));
     return ForcedResult.DONE;
   }
 }

@@ -47,10 +47,10 @@ public sealed interface DeliveryQuery<A extends Answer> extends Query<A> {
   /**
    * @param offer what a claim would promise now; null if nothing
    * @param earned null unless the courier has picked the order up
-   * @param acceptsLatePickUp as in {@link CourierEarnings}
+   * @param latePickUpUntilMillis as in {@link CourierEarnings}; null if there is no such time
    */
   record FoundCourierPay(
-      OrderStatus status, PayPromise offer, DeliveryEarning earned, boolean acceptsLatePickUp)
+      OrderStatus status, PayPromise offer, DeliveryEarning earned, Long latePickUpUntilMillis)
       implements Answer {}
 
   /**

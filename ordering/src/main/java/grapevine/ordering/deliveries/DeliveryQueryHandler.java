@@ -84,7 +84,7 @@ public record DeliveryQueryHandler(
             .filter(it -> it.courierId().equals(get.courier()))
             .findFirst()
             .orElse(null),
-        earnings.acceptsLatePickUp(get.courier()));
+        earnings.latePickUpUntilMillis(get.courier()).orElse(null));
   }
 
   private Answer offers(DeliveryQuery.ListOffers list) throws CommittedState.Outdated {

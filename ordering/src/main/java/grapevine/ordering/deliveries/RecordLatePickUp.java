@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Forced update: a courier's pick-up has arrived after the kitchen reassigned or cancelled the
  * order. It earns the promised pay, and leaves the order as it is. It is superseded if the courier
- * has no promise, or has released the delivery.
+ * has no promise, or one that bars a late pick-up.
  */
 @NullMarked
 public record RecordLatePickUp(String orderId, String courier, long atMillis)
@@ -28,7 +28,7 @@ public record RecordLatePickUp(String orderId, String courier, long atMillis)
   public ForcedResult decide(ForcedState state) {
     ClaimFact claim = ClaimFact.in(state, orderId);
     PayPromise promise = claim.promiseTo(courier).orElse(null);
-    if (promise == null || promise.givenUp() != null) {
+    if (promise == null || promise.latePickUpBarred() != null) {
       return ForcedResult.SUPERSEDED;
     }
     state.keep(OrderStorageSchema.claimKey(orderId), claim.with(promise.afterLatePickUp(atMillis)));

@@ -15,11 +15,13 @@ import java.util.Optional;
 /**
  * Forced update: ends a courier's claim of a delivery.
  *
- * @param givesUpPay true if the courier has ended it, and so cannot have picked the order up
- *     unnoticed; else null, and not written
+ * @param barsLatePickUp true if no pick-up can still be on its way, because the courier has ended
+ *     the claim, or the food was not ready; else null, and not written
  */
 public record ReleaseDelivery(
-    String orderId, String courier, @JsonInclude(JsonInclude.Include.NON_NULL) Boolean givesUpPay)
+    String orderId,
+    String courier,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean barsLatePickUp)
     implements ForcedOperation {
 
   public ReleaseDelivery {
@@ -33,7 +35,7 @@ public record ReleaseDelivery(
 
   @Override
   public int level() {
-    return givesUpPay == null ? ForcedOperation.super.level() : FeatureLevel.COURIER_PAY;
+    return barsLatePickUp == null ? ForcedOperation.super.level() : FeatureLevel.COURIER_PAY;
   }
 
   @Override
@@ -44,10 +46,12 @@ public record ReleaseDelivery(
     }
     if (claim.courier() != null) {
       ClaimFact released = claim.heldBy(null, null);
-      Optional<PayPromise> givenUp =
-          claim.promiseTo(courier).filter(it -> givesUpPay != null).map(PayPromise::afterGivingUp);
-      state.keep(
-          OrderStorageSchema.claimKey(orderId), givenUp.map(released::with).orElse(released));
+      Optional<PayPromise> barred =
+          claim
+              .promiseTo(courier)
+              .filter(it -> barsLatePickUp != null)
+              .map(PayPromise::barringLatePickUp);
+      state.keep(OrderStorageSchema.claimKey(orderId), barred.map(released::with).orElse(released));
     }
     return ForcedResult.DONE;
   }

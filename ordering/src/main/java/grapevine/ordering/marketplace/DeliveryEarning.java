@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param to who gets them
  * @param promised false for a claim of an older release, whose amounts follow the sale
  * @param latePickUp whether the pick-up arrived after the courier had lost the delivery
+ * @param delivered whether this courier has handed the food to the customer
  * @param reason null unless an operator has taken something off
  */
 @NullMarked
@@ -21,11 +22,12 @@ public record DeliveryEarning(
     long tipPence,
     boolean promised,
     boolean latePickUp,
+    boolean delivered,
     long deductedPence,
     PayPromise.@Nullable Reason reason) {
 
   /** A deduction lowers the fee first, because the tip is the customer's gift. */
-  public static DeliveryEarning of(PayPromise promise, long tipAtDoorPence) {
+  public static DeliveryEarning of(PayPromise promise, boolean delivered, long tipAtDoorPence) {
     long feePence = promise.fee().pence();
     long tipPence = promise.tipPence() + tipAtDoorPence;
     PayPromise.Deduction deduction = promise.deduction();
@@ -38,6 +40,7 @@ public record DeliveryEarning(
         tipPence - (deductedPence - offFeePence),
         true,
         promise.latePickUpMillis() != null,
+        delivered,
         deductedPence,
         deduction == null || deductedPence == 0 ? null : deduction.reason());
   }

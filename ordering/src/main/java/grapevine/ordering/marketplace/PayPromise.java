@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
  * The fee and the tip for which a public courier has claimed a delivery. It outlasts the claim,
  * because the courier's pick-up can arrive after the kitchen has taken the delivery away.
  *
- * @param tipPence the tip that the customer has given with the order
- * @param givenUp true if the courier has released the delivery; else null
+ * @param tipPence the tip that the customer has paid online
+ * @param latePickUpBarred true if the courier has released the delivery, or has lost it before the
+ *     food was ready; else null
  * @param latePickUpMillis when a pick-up arrived that could not move the order any more; else null
  * @param deduction null unless an operator has lowered the pay
  */
@@ -20,7 +21,7 @@ public record PayPromise(
     String courier,
     CourierFee fee,
     long tipPence,
-    @Nullable Boolean givenUp,
+    @Nullable Boolean latePickUpBarred,
     @Nullable Long latePickUpMillis,
     @Nullable Deduction deduction) {
 
@@ -44,7 +45,7 @@ public record PayPromise(
     this(courier, fee, tipPence, null, null, null);
   }
 
-  public PayPromise afterGivingUp() {
+  public PayPromise barringLatePickUp() {
     return new PayPromise(courier, fee, tipPence, true, latePickUpMillis, deduction);
   }
 
@@ -52,10 +53,10 @@ public record PayPromise(
   public PayPromise afterLatePickUp(long atMillis) {
     return latePickUpMillis != null
         ? this
-        : new PayPromise(courier, fee, tipPence, givenUp, atMillis, deduction);
+        : new PayPromise(courier, fee, tipPence, latePickUpBarred, atMillis, deduction);
   }
 
-  public PayPromise with(Deduction newest) {
-    return new PayPromise(courier, fee, tipPence, givenUp, latePickUpMillis, newest);
+  public PayPromise withDeduction(Deduction newest) {
+    return new PayPromise(courier, fee, tipPence, latePickUpBarred, latePickUpMillis, newest);
   }
 }

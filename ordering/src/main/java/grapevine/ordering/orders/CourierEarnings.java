@@ -1,11 +1,17 @@
 package grapevine.ordering.orders;
 
+import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.books.Credit;
+import grapevine.ordering.books.Entry;
+import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.marketplace.CourierFee;
 import grapevine.ordering.marketplace.CourierPay;
 import grapevine.ordering.marketplace.DeliveryEarning;
 import grapevine.ordering.marketplace.PayPromise;
+import grapevine.ordering.state.LamportOrdered;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -18,24 +24,35 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record CourierEarnings(OrderAccount order) {
 
-  /** What a claim would promise this courier now. Empty once the food has left the kitchen. */
+  private static final long LATE_PICK_UP_MILLIS = TimeUnit.DAYS.toMillis(1);
+
+  /** What a claim would promise this courier now. Empty once the order has ended. */
   public Optional<PayPromise> offerTo(String courier) {
     CourierFee fee = Fulfilment.of(order.placed(), AmendOrder.in(order.operations())).courierFee();
-    OrderStatus status = order.status();
-    return fee == null || status.isFinal() || status == OrderStatus.OUT_FOR_DELIVERY
+    return fee == null || order.status().isFinal()
         ? Optional.empty()
-        : Optional.of(new PayPromise(courier, fee, order.contents().tipPence()));
+        : Optional.of(new PayPromise(courier, fee, prepaidTipPence()));
   }
 
-  /** Usually there is one at most. After a late pick-up, two couriers can have earned their pay. */
+  /** Usually there is one at most. There are more if the delivery has changed hands. */
   public List<DeliveryEarning> earned() {
     return order.promises().stream().filter(this::isEarned).map(this::earningOf).toList();
   }
 
-  /** Whether a pick-up from this courier, who has lost the delivery, can still earn its pay. */
-  public boolean acceptsLatePickUp(String courier) {
-    return commands().anyMatch(it -> it.target() == OrderStatus.READY)
-        && promiseTo(courier).filter(it -> it.givenUp() == null && !hasPickedUp(it)).isPresent();
+  /**
+   * Until when a pick-up can earn the pay although this courier has lost the delivery. Empty if the
+   * courier cannot have taken the food, or if their pick-up has arrived in time.
+   */
+  public Optional<Long> latePickUpUntilMillis(String courier) {
+    return promiseTo(courier)
+        .filter(
+            it -> it.latePickUpBarred() == null && !hasPickedUp(it) && wasReadyForPublicCourier())
+        .flatMap(
+            it ->
+                order.events().stream()
+                    .map(event -> event.operation().atMillis())
+                    .max(Long::compare))
+        .map(lastEventMillis -> lastEventMillis + LATE_PICK_UP_MILLIS);
   }
 
   /** Whether the pay was earned or lowered at this time or later. */
@@ -58,6 +75,43 @@ public record CourierEarnings(OrderAccount order) {
                 .filter(it -> Boolean.TRUE.equals(driver.isPublic()))
                 .filter(it -> !order.status().isFinal() || isEarned(it));
     return promise.map(it -> earningOf(it).pay()).orElse(null);
+  }
+
+  /** Only a refund through Stripe lowers it, because staff can make up one in person. */
+  private long prepaidTipPence() {
+    long refundedPence = 0;
+    for (Entry entry : order.account().entries()) {
+      Credit credit = entry.credit();
+      if (credit != null
+          && credit.tipPence() != null
+          && entry.transfers().stream()
+              .allMatch(it -> it.method() == ReportedPaymentMethod.ONLINE)) {
+        refundedPence += credit.tipPence();
+      }
+    }
+    long onlinePence = order.contents().tipPence() - order.tipInPersonPence();
+    return Math.max(0, onlinePence - Math.max(0, refundedPence));
+  }
+
+  /** Whether the food was ever ready while it was a delivery, and no own driver was assigned. */
+  private boolean wasReadyForPublicCourier() {
+    boolean isReady = false;
+    boolean isAssigned = false;
+    FulfilmentType service = order.placed().service();
+    for (OrderProgress.Event each :
+        order.events().stream().sorted(LamportOrdered.BY_LAMPORT).toList()) {
+      OrderEvent event = each.operation();
+      if (event instanceof AssignDriver assignment) {
+        isAssigned = assignment.driver() != null;
+      } else if (event instanceof AmendOrder amendment && amendment.fulfilment() != null) {
+        service = amendment.fulfilment().service();
+      }
+      isReady |= event.target() == OrderStatus.READY;
+      if (isReady && !isAssigned && service == FulfilmentType.DELIVERY) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private Optional<PayPromise> promiseTo(String courier) {
@@ -88,7 +142,11 @@ public record CourierEarnings(OrderAccount order) {
   }
 
   private DeliveryEarning earningOf(PayPromise promise) {
-    return DeliveryEarning.of(promise, hasDelivered(promise) ? order.tipAtDoorPence() : 0);
+    boolean hasDelivered = hasDelivered(promise);
+    // If the online payment has lapsed since the claim, the door's money includes the promised tip.
+    long tipAtDoorPence =
+        Math.max(order.tipAtDoorPence(), order.tipInPersonPence() - promise.tipPence());
+    return DeliveryEarning.of(promise, hasDelivered, hasDelivered ? tipAtDoorPence : 0);
   }
 
   private Stream<OrderCommand> commands() {

@@ -89,7 +89,9 @@ public final class OrderStorageSchema {
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PayPromise> promises)
       implements ImmutableFact {
 
-    /** Beyond this, the oldest promise is dropped, and by preference one that was given up. */
+    /**
+     * Beyond this, the oldest promise is dropped, and by preference one that bars a late pick-up.
+     */
     private static final int PROMISES_MAX = 50;
 
     public ClaimFact {
@@ -118,7 +120,11 @@ public final class OrderStorageSchema {
       List<PayPromise> all = new ArrayList<>(promises);
       all.removeIf(it -> it.courier().equals(promise.courier()));
       if (all.size() == PROMISES_MAX) {
-        all.remove(all.stream().filter(it -> it.givenUp() != null).findFirst().orElse(all.get(0)));
+        all.remove(
+            all.stream()
+                .filter(it -> it.latePickUpBarred() != null)
+                .findFirst()
+                .orElse(all.get(0)));
       }
       all.add(promise);
       return new ClaimFact(courier, publicCourier, all);

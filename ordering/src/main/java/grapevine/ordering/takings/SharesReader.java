@@ -53,6 +53,7 @@ record SharesReader(
                   shares.tips().basisPence(),
                   false,
                   false,
+                  true,
                   0,
                   null));
     } else if (isDayOfSale) {

@@ -121,7 +121,7 @@ record ClaimApi(ClusterEndpointWrapper calls) {
   }
 
   private static void requireShown(ApiCallContext call, CourierPay shown, PayPromise offer) {
-    CourierPay pay = offer == null ? CourierPay.NOTHING : DeliveryEarning.of(offer, 0).pay();
+    CourierPay pay = offer == null ? CourierPay.NOTHING : DeliveryEarning.of(offer, false, 0).pay();
     if (shown != null && !shown.equals(pay)) {
       throw Problem.of(
               ProblemCode.ORDER_CHANGED,

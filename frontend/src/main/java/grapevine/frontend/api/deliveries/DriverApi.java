@@ -1,5 +1,6 @@
 package grapevine.frontend.api.deliveries;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterEndpointWrapper;
@@ -118,10 +119,10 @@ record DriverApi(ClusterEndpointWrapper calls) {
     CompletableFuture<Void> unclaimed =
         claimant == null
             ? CompletableFuture.completedFuture(null)
-            : call.force(
-                    call.callIdOfStep("claim"),
-                    call.requestHash(body),
-                    new ReleaseDelivery(found.orderId(), claimant))
+            : release(call, found.orderId(), claimant)
+                .thenCompose(
+                    release ->
+                        call.force(call.callIdOfStep("claim"), call.requestHash(body), release))
                 .thenAccept(ruled -> ForcedCall.requireDone(ruled.result()));
     return !found.isHandedOver()
         ? unclaimed
@@ -135,6 +136,21 @@ record DriverApi(ClusterEndpointWrapper calls) {
                         call.requestHash(body),
                         new AssignDriver(found.orderId(), null, by, call.nowMillis())))
             .thenApply(acknowledged -> null);
+  }
+
+  /** A courier who cannot have the food yet must not earn the pay once it is ready. */
+  private static CompletableFuture<ReleaseDelivery> release(
+      ApiCallContext call, String orderId, String claimant) {
+    if (call.level() < FeatureLevel.COURIER_PAY) {
+      return CompletableFuture.completedFuture(new ReleaseDelivery(orderId, claimant));
+    }
+    return call.ask(new DeliveryQuery.GetCourierPay(orderId, claimant))
+        .thenApply(
+            seen ->
+                new ReleaseDelivery(
+                    orderId,
+                    claimant,
+                    seen.answer().latePickUpUntilMillis() == null ? true : null));
   }
 
   /** An accepted delivery of the caller's restaurant, in no later status than this. */

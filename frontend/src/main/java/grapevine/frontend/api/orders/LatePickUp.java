@@ -25,7 +25,7 @@ record LatePickUp(ApiCallContext call, String orderId) {
   /**
    * Always fails: with the pick-up's own failure, or with a refusal that says what was recorded.
    */
-  CompletableFuture<Reply> after(Throwable failure) {
+  CompletableFuture<Reply> recordAndRefuse(Throwable failure) {
     ProblemCode code = ExceptionMapper.toProblem(failure).code();
     boolean isLost = code == ProblemCode.ORDER_UNKNOWN || code == ProblemCode.ILLEGAL_MOVE;
     if (!isLost || !call.viewer().deliversForAll() || call.level() < FeatureLevel.COURIER_PAY) {
@@ -34,9 +34,14 @@ record LatePickUp(ApiCallContext call, String orderId) {
     return call.askIfKnown(new DeliveryQuery.GetCourierPay(orderId, call.viewer().accountId()))
         .thenCompose(
             seen ->
-                seen.isPresent() && seen.get().answer().acceptsLatePickUp()
+                seen.isPresent() && isInTime(seen.get().answer())
                     ? record(seen.get().answer().status(), failure)
                     : CompletableFuture.failedFuture(failure));
+  }
+
+  private boolean isInTime(DeliveryQuery.FoundCourierPay found) {
+    Long untilMillis = found.latePickUpUntilMillis();
+    return untilMillis != null && call.nowMillis() <= untilMillis;
   }
 
   private CompletableFuture<Reply> record(OrderStatus status, Throwable failure) {

@@ -88,7 +88,7 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
 
   private CompletableFuture<Reply> pickUp(ApiCallContext call) {
     LatePickUp late = new LatePickUp(call, PathIds.order(call.request()));
-    return answer(call, OrderCommandKind.PICK_UP).exceptionallyCompose(late::after);
+    return answer(call, OrderCommandKind.PICK_UP).exceptionallyCompose(late::recordAndRefuse);
   }
 
   private CompletableFuture<Reply> answer(ApiCallContext call, OrderCommandKind kind) {

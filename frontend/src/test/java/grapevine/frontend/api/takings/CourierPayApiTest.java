@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.fake.HttpAnswer;
+import grapevine.frontend.fake.OnlinePayments;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.Rfc3339;
@@ -19,9 +20,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a public courier is shown and gets. An honest delivery pays 2.49 and a tip of 2.00. */
+/** What a public courier is shown and gets. A delivery pays 2.49 and a prepaid tip of 2.00. */
 @NullMarked
 class CourierPayApiTest {
   private static final int FEE = MarketplaceShop.DELIVERY;
@@ -29,14 +31,16 @@ class CourierPayApiTest {
 
   @RegisterExtension final RunningFrontEnd frontEnd = new RunningFrontEnd();
 
+  private OnlinePayments payments;
   private MarketplaceShop oak;
 
   @BeforeEach
   void open() {
-    frontEnd.cluster().raiseLevel();
+    payments = new OnlinePayments(frontEnd);
     frontEnd.cluster().reportAllChanges();
     frontEnd.setClock(Rfc3339.toMillis("2027-01-30T18:00:00Z"));
     oak = new MarketplaceShop(frontEnd, false);
+    oak.takeOnlinePayments();
   }
 
   @Test
@@ -164,13 +168,77 @@ class CourierPayApiTest {
     done(cat().post(path(id) + "/deliver", paid.formatted(due + 2000, 2000)));
     assertThat(owed("cat")).isEqualTo(FEE + TIP + 2000);
 
-    done(oak.owner().post(path(id) + "/payments", paid.formatted(due + 50, TIP + 50)));
+    done(oak.owner().post(path(id) + "/payments", paid.formatted(due + 50, 50)));
     assertThat(owed("cat")).isEqualTo(FEE + TIP + 50);
     assertThat(done(cat().get("/v1/deliveries/history")).at("/items/0/courierPay/tipPence").asInt())
         .isEqualTo(TIP + 50);
 
-    done(oak.owner().post(path(id) + "/payments", paid.formatted(due - TIP, 0)));
+    done(oak.owner().post(path(id) + "/payments", "{'payments':[],'tipPence':0}"));
     assertThat(owed("cat")).isEqualTo(FEE + TIP);
+  }
+
+  @Test
+  void a_tip_that_is_to_be_paid_at_the_door_is_earned_only_there() {
+    String failed = readyForCash();
+    assertThat(offer().path("tipPence").asInt(-1)).isZero();
+    cat().work(failed, "claim", "pick-up");
+    done(cat().post(path(failed) + "/fail", "{'reason':'Nobody at home'}"));
+    assertThat(owed("cat")).isEqualTo(FEE);
+
+    String id = readyForCash();
+    int due = cat().work(id, "claim", "pick-up", "deliver").path("totalPence").asInt();
+    assertThat(owed("cat")).isEqualTo(2 * FEE + TIP);
+
+    String paid = "{'payments':[{'method':'CASH','pence':%d}],'tipPence':20}";
+    done(oak.owner().post(path(id) + "/payments", paid.formatted(due - TIP + 20)));
+    assertThat(owed("cat")).isEqualTo(2 * FEE + 20);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ONLINE, 50", "CASH, 200"})
+  void a_tip_that_is_refunded_before_the_claim_leaves_the_pay_only_through_stripe(
+      String method, int tipPence) {
+    String id = ready(oak);
+    String refund = "{'tipPence':150,'reason':'Typo','method':'%s'}".formatted(method);
+    done(oak.owner().post(path(id) + "/refunds", refund));
+    payments.run();
+
+    assertThat(offer().path("tipPence").asInt()).isEqualTo(tipPence);
+    cat().work(id, "claim", "pick-up", "deliver");
+    assertThat(owed("cat")).isEqualTo(FEE + tipPence);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"take-back prepare ready", "hand-over prepare ready"})
+  void no_pick_up_is_paid_if_the_courier_has_lost_the_delivery_before_it_was_ready(String steps) {
+    String id = oak.accept("ann", basket(oak)).path("id").asText();
+    cat().work(id, "claim");
+    oak.shop.work(id, steps.split(" "));
+
+    assertThat(cat().command(id, "pick-up").json().has("pickUpRecorded")).isFalse();
+    assertThat(owed("cat")).isZero();
+  }
+
+  @Test
+  void no_pick_up_is_paid_more_than_a_day_after_the_food_was_ready() {
+    String id = ready(oak);
+    cat().work(id, "claim");
+    oak.shop.work(id, "hand-over", "pick-up", "deliver");
+    frontEnd.setClock(Rfc3339.toMillis("2027-01-31T18:05:00Z"));
+
+    assertThat(cat().command(id, "pick-up").json().has("pickUpRecorded")).isFalse();
+    assertThat(owed("cat")).isZero();
+  }
+
+  @Test
+  void a_courier_who_takes_over_on_the_road_is_paid_and_the_statement_says_who_has_delivered() {
+    String id = ready(oak);
+    cat().work(id, "claim", "pick-up", "release");
+    Person.account(frontEnd, "dan", Role.COURIER).work(id, "claim", "deliver");
+
+    assertThat(List.of(owed("cat"), owed("dan"))).containsOnly(FEE + TIP);
+    JsonNode all = done(operator().get(oak.path() + "/statements/2027-01/deliveries"));
+    assertThat(all.findValuesAsText("delivered")).containsExactly("false", "true");
   }
 
   @Test
@@ -200,6 +268,7 @@ class CourierPayApiTest {
   @Test
   void the_statement_adds_up_although_one_restaurant_keeps_fee_and_tip() {
     MarketplaceShop elm = new MarketplaceShop(frontEnd, false);
+    elm.takeOnlinePayments();
     done(setTerms(elm.path(), "RESTAURANT", 0));
     cat().work(ready(oak), "claim", "pick-up", "deliver");
     String kept = ready(elm);
@@ -249,7 +318,9 @@ class CourierPayApiTest {
   void the_waiting_day_stores_nothing_that_the_previous_release_cannot_read() {
     frontEnd.cluster().hasLevel(FeatureLevel.FLOOR);
     done(setTerms("/v1", "COURIER", 0));
-    String id = ready(oak);
+    String id = readyForCash();
+    cat().work(id, "claim");
+    oak.shop.work(id, "take-back");
     cat().work(id, "claim", "release", "claim", "pick-up", "deliver");
 
     assertThat(owed("cat")).isEqualTo(FEE + TIP);
@@ -268,10 +339,12 @@ class CourierPayApiTest {
         .put("tipPence", TIP);
   }
 
-  private static String ready(MarketplaceShop at) {
-    String id = at.accept("ann", basket(at)).path("id").asText();
-    at.shop.work(id, "prepare", "ready");
-    return id;
+  private String ready(MarketplaceShop at) {
+    return at.ready("ann", basket(at).put("paymentMethod", "ONLINE"), payments);
+  }
+
+  private String readyForCash() {
+    return oak.ready("ann", basket(oak), payments);
   }
 
   private void chargeForDelivery(int pence, String id) {

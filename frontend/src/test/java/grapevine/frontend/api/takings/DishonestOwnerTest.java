@@ -166,6 +166,8 @@ class DishonestOwnerTest {
     assertThat(pay.path("feePence").asInt())
         .as("the fee, also of a free delivery")
         .isEqualTo(MarketplaceShop.DELIVERY);
+    assertThat(pay.path("tipPence").asLong())
+        .isEqualTo(trade.isPaidOnline ? trade.orderedTipPence : 0);
     trade.promisedPence = pay.path("feePence").asLong() + pay.path("tipPence").asLong();
     if (claimsAsRelease080) {
       frontEnd.cluster().force(new ClaimDelivery(trade.id, trade.courier, true, null));
@@ -237,8 +239,9 @@ class DishonestOwnerTest {
         courier.post(
             "/v1/orders/" + trade.id + "/deliver",
             paidInCash(duePence + trade.doorTipPence, trade.doorTipPence)));
-    // A corrected tip at the door counts, but not the tip that the courier was promised.
+    // A tip that is paid at the door follows its corrections, also if it was chosen with the order.
     long orderedInCashPence = trade.isPaidOnline ? 0 : trade.orderedTipPence;
+    trade.doorTipPence += orderedInCashPence;
     switch (random.nextInt(5)) {
       case 0 -> {
         if (attempt(

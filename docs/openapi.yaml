@@ -4686,7 +4686,7 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/PaymentSettlement'}
-            example: {soldPence: 1500, refundPence: 400, duePence: 0, method: ONLINE}
+            example: {soldPence: 0, refundPence: 1900, duePence: 0, method: ONLINE}
       responses:
         '200':
           description: What was recorded.

@@ -7,7 +7,6 @@ import grapevine.common.time.TestClock;
 import grapevine.ordering.Bounds;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.Collections;
@@ -84,7 +83,7 @@ class ReceiptPageTest {
   void the_form_of_a_new_dish_offers_the_rates_that_were_entered_ahead() {
     OpenShop shop = OpenShop.inDurham(cluster.frontEnd(1), "Growing Cafe", "Gus");
     shop.addDish("{'category':'Pies','name':'Pie','pricePence':600}");
-    String firstDay = LocalDate.now(ZoneOffset.UTC).plusYears(2).toString();
+    String firstDay = TestClock.today(ZoneOffset.UTC).plusYears(2).toString();
     shop.at(
         "PUT",
         "/vat",

@@ -104,6 +104,8 @@ class OrderLedgerTest {
     }
     assertThat(EnumSet.complementOf(EnumSet.copyOf(seen)))
         .containsExactly(
+            EntryKind.REFUND_UNEXPLAINED,
+            EntryKind.SETTLEMENT,
             EntryKind.CASH_HANDED_IN,
             EntryKind.ADJUSTMENT,
             EntryKind.CASH_ROUNDING,

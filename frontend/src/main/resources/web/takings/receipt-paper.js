@@ -10,7 +10,7 @@ import {addedTaxTable, vatTable} from './tables.js';
 const TAX = {tax: taxName()};
 const TITLES = {ORDER_SUMMARY: t('Order summary'), RECEIPT: t('Receipt'), VAT_RECEIPT: capital(t('{{tax}} receipt', TAX))};
 const REFUNDS = {DONE: t('Refunded'), BY_HAND: t('Refunded directly by the restaurant'), FAILED: t('Refund failed, still owed'),
-  CANCELLED: t('Refund cancelled. A later note reverses this one'), STOPPED: t('This refund was not made. The receipt lists what has gone back')};
+  CANCELLED: t('Refund cancelled. A later note reverses this one'), STOPPED: t('The first attempt to pay this did not go through. The receipt lists all refunds that did')};
 /** With more rows than this, the print is smaller. */
 const ROWS_IN_LARGE_PRINT = 18;
 

@@ -110,7 +110,7 @@ record PaymentSync(OrderAccount order) {
       // The kitchen may have seen the hold before it heard of the customer's choice.
       return payment.checkout().pence();
     }
-    long cardPence = payment.stage() == Stage.HELD ? takePence : order.coveredOnlinePence();
+    long cardPence = payment.stage() == Stage.HELD ? takePence : decidedPence(payment);
     List<OrderEvent> events = order.operations();
     boolean hasReopened = events.stream().anyMatch(event -> event.target().isLost());
     if (cardPence > 0 && !hasReopened && !AmendOrder.in(events).isEmpty()) {
@@ -127,6 +127,16 @@ record PaymentSync(OrderAccount order) {
             ? pricePence
             : order.rules().openPence() + order.collectedExactlyPence() - tipPence;
     return Math.max(0, Math.min(pricePence - cardPence, doorPence));
+  }
+
+  /** What the card was meant to keep. A surprise has its own issue, and makes no shortfall. */
+  private static long decidedPence(Payment payment) {
+    long closedPence =
+        payment.refunds().stream()
+            .filter(it -> it.isAutomatic() && it.state() == Refund.State.CANCELLED)
+            .mapToLong(Refund::pence)
+            .sum();
+    return Math.max(0, payment.coveredPence() - (payment.hasHadSurprise() ? closedPence : 0));
   }
 
   /** Until then, dishes can still be removed without a refund. */

@@ -107,7 +107,9 @@ final class MarkedPeople {
     orderAndReview(guest, "");
     done("POST", VINE + "/consents/remove", "{'email':'news-@MARK@example.org'}", cook);
 
-    for (String more : List.of(",'voucher':'ONCE'", ",'voucher':'OWN'")) {
+    String ours = "{'code':'OURS','discountPence':100,'limit':9,'limitPerCustomer':1}";
+    done("POST", VINE + "/vouchers", ours, cook);
+    for (String more : List.of(",'voucher':'OURS'", ",'voucher':'OWN'")) {
       callersOrder = done("POST", "/v1/telephone-orders", order(more), cook).text("id");
       done("POST", "/v1/orders/" + callersOrder + "/cancel", "{'reason':'@MARK rang'}", cook);
     }

@@ -143,6 +143,7 @@ class SurpriseApiTest {
     settle(1, "ONLINE");
 
     assertThat(order().at("/balance/duePence").asLong()).isEqualTo(400);
+    assertThat(issues()).isEmpty();
     assertThat(notes()).containsExactly("400");
   }
 

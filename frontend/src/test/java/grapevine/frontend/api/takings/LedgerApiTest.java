@@ -270,7 +270,7 @@ class LedgerApiTest {
   }
 
   @Test
-  void the_credit_note_of_a_cancelled_refund_stays_and_another_reverses_it() {
+  void a_credit_note_that_a_manager_withdraws_stays_and_another_reverses_it() {
     String id = payments.held(Person.guest(frontEnd));
     frontEnd.cluster().move(id, OrderStatus.READY);
     payments.run();
@@ -285,6 +285,8 @@ class LedgerApiTest {
         .provider()
         .endRefund(payments.statement(id).checkoutId(), refund, Refund.State.CANCELLED);
     payments.ask(id);
+    String settlement = "/v1/orders/" + id + "/settlement";
+    done(operator().post(settlement, done(operator().get(settlement)).at("/choices/1").toString()));
 
     JsonNode notes = done(operator().get("/v1/orders/" + id + "/credit-notes")).path("items");
     assertThat(rows(notes, "day", "state", "totalPence"))

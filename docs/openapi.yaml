@@ -4664,7 +4664,7 @@ paths:
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/SettlementOffer'}}}
         '400': {$ref: '#/components/responses/BadRead'}
-        '401': {$ref: '#/components/responses/NoAccount'}
+        '401': {$ref: '#/components/responses/NoSession'}
         '403': {$ref: '#/components/responses/NotAllowed'}
         '404': {$ref: '#/components/responses/NoSuchOrder'}
         '429': {$ref: '#/components/responses/TooMany'}
@@ -4694,7 +4694,7 @@ paths:
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/PaymentSettlement'}}}
         '400': {$ref: '#/components/responses/BadWrite'}
-        '401': {$ref: '#/components/responses/NoAccount'}
+        '401': {$ref: '#/components/responses/NoSession'}
         '403': {$ref: '#/components/responses/NotAllowed'}
         '404': {$ref: '#/components/responses/NoSuchOrder'}
         '409': {$ref: '#/components/responses/NotCorrected'}

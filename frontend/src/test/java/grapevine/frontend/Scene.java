@@ -272,7 +272,8 @@ final class Scene {
       orderId = place(OnlinePayments.order(PaymentMethod.ONLINE));
       names.put("orderId", orderId);
     }
-    if (!isRefused && path.endsWith("{orderId}/settlement")) {
+    if (!isRefused
+        && sample.operation().toString().equals("POST /v1/orders/{orderId}/settlement")) {
       orderId = place(OnlinePayments.order(PaymentMethod.ONLINE));
       OnlinePayments.surprise(frontEnd, orderId);
       names.put("orderId", orderId);

@@ -108,7 +108,7 @@ class RestoredMoneyTest {
           .containsExactlyInAnyOrder(
               held + " PAYMENT_DIFFERED", refunded + " REFUND_DIFFERED", lost + " PAYMENT_UNKNOWN");
       assertThat(get(boss, "/v1/office/money-cases").findValuesAsText("kind"))
-          .containsExactlyInAnyOrder("REFUND_STOPPED", "PAYMENT_UNKNOWN");
+          .containsExactlyInAnyOrder("SURPRISE", "SURPRISE", "PAYMENT_UNKNOWN");
     }
 
     assertThat(stripe.ledger().payments()).isEqualTo(before);

@@ -67,7 +67,8 @@ class StripePathsTest {
     assertThat(shop.finishComparison().isEmpty()).isEqualTo(arrival != EventDelivery.LOST);
     assertThat(shop.money(id)).isEqualTo("READY TAKEN, paid, collect 0");
     assertThat(shop.order(id).at("/payment/refunds").findValuesAsText("state"))
-        .containsExactly("DONE", "FAILED");
+        .containsExactly("DONE", "STOPPED");
+    assertThat(shop.order(id).at("/payment/unsettled").asBoolean()).isTrue();
     assertThat(shop.stripe().faults().count(StripeOperation.CAPTURE)).isOne();
     assertThat(shop.stripe().faults().count(StripeOperation.REFUND)).isZero();
   }

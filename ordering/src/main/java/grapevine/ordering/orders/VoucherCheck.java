@@ -1,6 +1,8 @@
 package grapevine.ordering.orders;
 
 import grapevine.ordering.payments.MoneyJournal;
+import grapevine.ordering.payments.Payment;
+import grapevine.ordering.payments.Refund;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -14,6 +16,8 @@ import org.jspecify.annotations.NullMarked;
 public record VoucherCheck(long fingerprint, boolean areUsed) {
   /** The fingerprint of every order whose status alone says whether its voucher is used. */
   private static final long STATUS_DECIDES = 0;
+
+  private static final long MULTIPLIER = 0x9e3779b97f4a7c15L;
 
   static VoucherCheck byStatus(ReservedResources reserved) {
     return new VoucherCheck(STATUS_DECIDES, reserved == ReservedResources.ALL);
@@ -38,7 +42,14 @@ public record VoucherCheck(long fingerprint, boolean areUsed) {
         && order.events().stream().noneMatch(it -> VoidTap.waitsForManager(it.operation()))) {
       return STATUS_DECIDES;
     }
-    return paying.bookHash()
+    // The hash of the payment record would keep a trace of the refunds' reasons after an erasure.
+    Payment payment = paying.book();
+    long hash =
+        payment == null || payment.surprises() == null ? 1 : 1L + payment.surprises().settlements();
+    for (Refund refund : paying.refunds()) {
+      hash = 31 * (hash * MULTIPLIER + refund.pence()) + refund.countedPence();
+    }
+    return hash
         + order.events().stream().mapToLong(it -> MoneyJournal.fingerprint(it.callId())).sum();
   }
 }

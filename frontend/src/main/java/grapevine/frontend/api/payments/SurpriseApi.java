@@ -3,7 +3,6 @@ package grapevine.frontend.api.payments;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
-import grapevine.frontend.api.CallerPermissions;
 import grapevine.frontend.api.ClusterEndpointWrapper;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.orders.OrderApi;
@@ -96,7 +95,7 @@ record SurpriseApi(ClusterEndpointWrapper calls) {
 
   private static CompletableFuture<OrderQuery.PreparedPaymentSettlement> prepare(
       ApiCallContext call, String id, @Nullable Long soldPence, @Nullable PaymentMethod method) {
-    CallerPermissions.requireAccount(call);
+
     var query =
         new OrderQuery.PreparePaymentSettlement(
             OrderApi.query(call), id, soldPence, method, call.nowMillis());

@@ -245,7 +245,7 @@ class SurpriseApiTest {
     end(refund("'pence':400"), Refund.State.CANCELLED);
     Person stranger = Person.account(frontEnd, "stranger", Role.RESTAURANT);
 
-    assertThat(ann.get(path()).refusal()).isEqualTo("401 LOGIN_REQUIRED");
+    assertThat(ann.get(path()).refusal()).isEqualTo("403 NOT_ALLOWED");
     assertThat(stranger.post(path(), body(1, "ONLINE")).status()).isEqualTo(404);
     String tick = "{'orderId':'" + id + "','caseId':'SURPRISE//0'}";
     assertThat(operator().post(ISSUES + "/tick-off", tick).refusal()).isEqualTo("403 NOT_ALLOWED");

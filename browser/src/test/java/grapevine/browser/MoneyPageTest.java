@@ -63,6 +63,11 @@ class MoneyPageTest {
     browser.awaitText("#cases", "A refund of £3.00 has failed.");
     assertThat(browser.count("#cases [data-kind]")).isOne();
     Workers.look(browser, "cases");
+    Workers.open(browser, "Money", "Takings");
+    browser.awaitText("#open-issues", "Payment needs attention on 1 order.");
+    browser.click("#open-issues a", "#cases [data-do=view-order]");
+    browser.awaitText("[data-opened]", "Ada King");
+    browser.driver().navigate().refresh();
     tickOff("OWED", "#repaid-cash");
 
     assertThat(browser.text("#cases")).doesNotContain("still owed");

@@ -63,6 +63,7 @@ class ReceiptPageTest {
     browser.type("#dish-name", "Scone");
     browser.type("#dish-price", "3");
     assertThat(browser.run("return document.querySelector('#dish-tax').value")).isEqualTo("");
+    browser.awaitText("#dish-tax-missing", "Choose a VAT rate for this dish.");
     browser.click("#dish-tax option[value='later']", "#save-dish");
     browser.awaitText("#unrated", "Off sale until you choose a VAT rate: Scone.");
     browser.picture("dish-off-sale");

@@ -17,7 +17,8 @@ const linkTo = orderId => address('find', '', {q: orderId});
 
 export async function moneyView({again, leaving}) {
   const page = cursor => get(withQuery(COMPARISONS, {cursor}), {signal: leaving});
-  const [cases, first] = await Promise.all([casesPanel(CASES, linkTo, leaving), page()]);
+  const viewOrder = orderId => h('a', {href: linkTo(orderId)}, t('View order'));
+  const [cases, first] = await Promise.all([casesPanel(CASES, viewOrder, leaving), page()]);
   return [
     h('h1', {}, t('Payments')),
     h('p', {class: 'actions'}, button(t('Refresh'), again, {class: 'quiet', id: 'again'}),

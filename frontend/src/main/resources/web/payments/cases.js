@@ -14,13 +14,13 @@ const LOOK_MILLIS = 60_000;
 
 /**
  * @param path that of the office's list, or of a restaurant's
- * @param linkTo (orderId) => where the order can be seen and refunded
+ * @param viewOrder (orderId) => the link or button that shows the order, where it can be refunded
  */
-export async function casesPanel(path, linkTo, leaving) {
+export async function casesPanel(path, viewOrder, leaving) {
   const page = cursor => get(withQuery(path, {cursor}), {signal: leaving});
   const row = order => h('li', {class: 'panel ticket', 'data-id': order.orderId},
     h('h3', {}, markedNumber(order), h('bdi', {}, order.restaurantName ?? order.restaurantId ?? t('Unknown order'))),
-    h('p', {class: 'soft small'}, t('Since {{time}}', {time: when(order.since)}), order.restaurantName && [' · ', h('a', {href: linkTo(order.orderId)}, t('View order'))]),
+    h('p', {class: 'soft small'}, t('Since {{time}}', {time: when(order.since)}), order.restaurantName && [' · ', viewOrder(order.orderId)]),
     order.cases.map(found => oneCase(path, order, found)));
   return h('section', {id: 'cases', 'aria-labelledby': 'cases-title'}, h('h2', {id: 'cases-title'}, t('Payment issues')),
     paged(await page(), page, row, t('No payments need attention.')));
@@ -53,9 +53,9 @@ function oneCase(path, order, found) {
 }
 
 /** Empty while the list is. */
-export function casesNotice(path, href, leaving) {
+export function casesNotice(path, href, leaving, id = 'money-cases') {
   const element = h('div');
-  watchCases(path, leaving, words => element.textContent === words || fill(element, words && notice('warn', h('p', {id: 'money-cases'}, h('a', {href}, words)))));
+  watchCases(path, leaving, words => element.textContent === words || fill(element, words && notice('warn', h('p', {id}, h('a', {href}, words)))));
   return element;
 }
 

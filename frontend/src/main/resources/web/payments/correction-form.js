@@ -50,7 +50,7 @@ const askPaid = (order, recorded) =>
       fill(
         choices,
         duePence > 0
-          ? paymentChoices({duePence, step: order.payment?.door?.cashStepPence, other: t('Other amount')}, take)
+          ? paymentChoices({duePence, step: order.payment?.door?.cashStepPence, other: t('Other amount'), suggestsCash: false}, take)
           : h(
               'p',
               {class: 'actions'},
@@ -63,6 +63,20 @@ const askPaid = (order, recorded) =>
     // The text takes the focus, so that a tablet's keyboard does not cover the buttons.
     return [
       h('p', {tabindex: -1, autofocus: true}, t('Recorded so far: {{payments}}.', {payments: paymentsText(recorded)})),
+      order.payments?.some(({method}) => method === 'ONLINE') &&
+        h(
+          'p',
+          {class: 'hint'},
+          t('Only money that was paid in person counts here. To give back money that was paid online, go back and tap “Refund…”.'),
+        ),
+      recorded.some(({method}) => method === 'CARD_AT_DOOR') &&
+        h(
+          'p',
+          {class: 'hint'},
+          t(
+            'This moves no money. If the card really was charged too much, go back and refund the difference, or enter what was charged under “Other amount”.',
+          ),
+        ),
       isAvailable('correctedTips') && tip,
       h('p', {class: 'stands'}, t('How did the customer pay?')),
       choices,

@@ -56,12 +56,12 @@ function amountsForm(step, take, duePence = 0) {
 const back = take => h('p', {class: 'actions'}, button(t('Back'), () => take(null), {class: 'quiet'}));
 
 /**
- * @typedef {{duePence: number, step?: number, isSplit?: boolean, other?: string}} Choices duePence is not rounded. With `other`, a button
+ * @typedef {{duePence: number, step?: number, isSplit?: boolean, other?: string, suggestsCash?: boolean}} Choices duePence is not rounded. With `other`, a button
  *   of that name lets staff enter more or less
  */
 
 /** @type {(choices: Choices, take: Take) => HTMLElement} */
-export function paymentChoices({duePence, step = 1, isSplit = false, other}, take) {
+export function paymentChoices({duePence, step = 1, isSplit = false, other, suggestsCash = true}, take) {
   /** @type {(label: string, id: string, form: HTMLElement) => HTMLElement} */
   const leadTo = (label, id, form) => button(label, () => {
     whole.replaceWith(form);
@@ -69,7 +69,7 @@ export function paymentChoices({duePence, step = 1, isSplit = false, other}, tak
   }, {class: 'quiet', id});
   const split = splitForm(duePence, step, take);
   const whole = h('p', {class: 'actions'},
-    button(t('{{amount}} in cash', {amount: money(inCash(duePence, step))}), () => take(both(inCash(duePence, step), 0)), {class: 'main', id: 'paid-cash'}),
+    button(t('{{amount}} in cash', {amount: money(inCash(duePence, step))}), () => take(both(inCash(duePence, step), 0)), {class: suggestsCash ? 'main' : '', id: 'paid-cash'}),
     button(t('{{amount}} by card', {amount: money(duePence)}), () => take(both(0, duePence)), {id: 'paid-card'}),
     leadTo(t('Cash and card'), 'paid-both', split), other && leadTo(other, 'paid-other', amountsForm(step, take, duePence)));
   return isSplit ? split : whole;

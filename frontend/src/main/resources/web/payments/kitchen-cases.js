@@ -1,9 +1,14 @@
-// Adds a restaurant's payment issues to kitchen views, as a status or as a list below the view's title.
+// Adds a restaurant's payment issues to kitchen views, as a status, a notice, or a list below the view's title.
 
+import {settings} from '../orders/kitchen-accept.js';
+import {openOrder} from '../orders/kitchen-order.js';
+import {get} from '../shared/api.js';
+import {button, h, trying} from '../shared/dom.js';
+import {t} from '../shared/i18n.js';
 import {may} from '../shared/rights.js';
 import {address} from '../shared/router.js';
 import {reporter} from '../status/status-line.js';
-import {casesPanel, watchCases} from './cases.js';
+import {casesNotice, casesPanel, watchCases} from './cases.js';
 
 const pathOf = id => `/v1/restaurants/${encodeURIComponent(id)}/money-cases`;
 
@@ -14,8 +19,27 @@ export const withCasesStatus = view => context => {
   return view(context);
 };
 
+export const issuesNotice = (id, leaving) => casesNotice(pathOf(id), address('payments', id), leaving, 'open-issues');
+
+async function issuesPanel(id, leaving) {
+  const viewOrder = orderId => {
+    const said = h('span', {role: 'alert'});
+    const open = async () => {
+      const order = await get(`/v1/orders/${encodeURIComponent(orderId)}`, {signal: leaving});
+      const opened = openOrder(order, settings().minutes, true);
+      await opened.closed;
+      // A refund in the order can change or end its issue.
+      if (!leaving.aborted && JSON.stringify(opened.order()) !== JSON.stringify(order)) {
+        panel.replaceWith(await issuesPanel(id, leaving));
+      }
+    };
+    return [button(t('View order'), () => trying(said, open), {class: 'quiet', 'data-do': 'view-order', 'aria-haspopup': 'dialog'}), said];
+  };
+  const panel = await casesPanel(pathOf(id), viewOrder, leaving);
+  return panel;
+}
+
 export const withCases = view => async context => {
-  const [[title, ...rest], cases] = await Promise.all([view(context),
-    casesPanel(pathOf(context.argument), order => address('order', order), context.leaving)]);
+  const [[title, ...rest], cases] = await Promise.all([view(context), issuesPanel(context.argument, context.leaving)]);
   return [title, cases.querySelector('li') && cases, rest];
 };

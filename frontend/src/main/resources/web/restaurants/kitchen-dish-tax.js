@@ -4,9 +4,9 @@
 import {taxesOf} from '../dishes/tax-rates.js';
 import {ratesText} from '../shared/amounts.js';
 import {get} from '../shared/api.js';
-import {select} from '../shared/dom.js';
+import {h, select} from '../shared/dom.js';
 import {region, t} from '../shared/i18n.js';
-import {TAX_TITLE} from '../shared/tax-name.js';
+import {tax, TAX_TITLE} from '../shared/tax-name.js';
 
 /** @typedef {Api<'VatSetting'>['dishes'][number]} Dish */
 
@@ -43,6 +43,8 @@ export async function dishTaxField(restaurantId, {editedId, copiedId}, signal) {
   let isChosen = Boolean(editedId);
   const element = select(TAX_TITLE, editedId ? [...saved ? [] : [['', t('Not set')]], ...choices] : [['', ''], ...choices, [LATER, t('Choose later, and keep it off sale until then')]],
     saved ?? '', () => (isChosen = true), {id: 'dish-tax', required: !editedId});
+  const missing = h('p', {class: 'hint', id: 'dish-tax-missing', 'aria-live': 'polite'});
+  element.append(missing);
   return Object.assign(element, {
     /** @type {(category: string, isExample: (id: string) => boolean) => void} `isExample` says whether a dish without a rate may be meant to be untaxed. */
     follow(category, isExample) {
@@ -53,6 +55,10 @@ export async function dishTaxField(restaurantId, {editedId, copiedId}, signal) {
     /** @param {boolean} isRequired false for a meal deal, which may need no rate */
     require(isRequired) {
       element.input.required = isRequired && !editedId;
+      // Another category can take the proposed rate away.
+      const words = element.input.validity.valueMissing ? t('Choose a {{tax}} rate for this dish.', {tax}) : '';
+      missing.textContent = words;
+      element.input.setCustomValidity(words);
     },
     read() {
       const {value} = element.input;

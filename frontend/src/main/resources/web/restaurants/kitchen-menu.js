@@ -109,6 +109,8 @@ function row(page, dish, photo) {
   const about = h('p', {class: 'soft small'});
   const show = () => {
     fill(about, gist(page, dish));
+    // "In stock" would say that customers can order it.
+    stock.hidden = Boolean(dish.needsTaxRate);
     element.querySelectorAll('.turning').forEach(each => each.show());
   };
   const change = (part, body, done) => said.report(async () => {

@@ -54,7 +54,7 @@ export async function paymentsView({argument: id, leaving}) {
     const methods = ways.read();
     return methods && {...methods, ...(!rounds.input.disabled && {cashStepPence: rounds.input.checked ? step : 1})};
   };
-  return [h('h1', {}, t('How customers pay')), saving({
+  return [h('h1', {}, t('Payments')), h('h2', {}, t('How customers pay')), saving({
     id: 'payments', label: t('Save'), read,
     save: async (wanted, key) => {
       await put(path, wanted, {key});

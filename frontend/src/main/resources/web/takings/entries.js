@@ -27,7 +27,7 @@ const KINDS = {
   REFUND_UNEXPLAINED: [t('Unexpected refund at Stripe')],
   SETTLEMENT: [t('Refunds settled by a manager')],
   PAYMENT: [t('Payment')],
-  TIP: [t('Tip at the hand-over'), t('Tips at the hand-over')],
+  TIP: [t('Tip added or corrected'), t('Tips added or corrected')],
   REFUND_FAILED: [t('Refund failed')],
   REFUND_REPAID: [t('Failed refund repaid'), t('Refund repaid')],
   DISPUTE: [t('Dispute')],

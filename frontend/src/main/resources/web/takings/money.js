@@ -1,6 +1,7 @@
 // The kitchen's Money view: the takings of a day or a period, with its cash, VAT, orders and downloads.
 
 import {cashOwedTo} from '../payments/cash-owed.js';
+import {issuesNotice} from '../payments/kitchen-cases.js';
 import {foldedCard} from '../restaurants/kitchen-form.js';
 import {unratedNotice} from '../restaurants/kitchen-vat.js';
 import {get, REPORT_MILLIS, withQuery} from '../shared/api.js';
@@ -49,13 +50,14 @@ function report(id, period, leaving) {
     return load('to-check-title');
   };
   const unrated = unratedNotice(id, leaving);
+  const issues = issuesNotice(id, leaving);
   const listed = new Set();
   let loads = 0;
   /** @param focusId the element that gets the focus, because the one that has it is replaced */
   const load = async focusId => {
     const turn = ++loads;
     const content = await read(path, period, leaving).then(
-      async found => sections({...found, debts: await cashOwedTo(id, {signal: leaving})}, {orders, unrated, listed}, {id, path, period, leaving, changed: load, orderChanged}))
+      async found => sections({...found, debts: await cashOwedTo(id, {signal: leaving})}, {orders, unrated, issues, listed}, {id, path, period, leaving, changed: load, orderChanged}))
       .catch(problem => failed(problem, load));
     if (turn === loads) {
       const focused = document.activeElement;
@@ -96,7 +98,7 @@ const panel = (title, ...content) => h('section', {class: 'panel'}, h('h2', {}, 
 const sideBySide = (...panels) => h('div', {class: 'side-by-side'}, panels);
 
 /** What closing a day needs comes first, and the rest is folded away. A longer period is opened for its figures, so it shows them. */
-function sections({takings, entries, debts}, {orders, unrated, listed}, {id, path, period, leaving, changed, orderChanged}) {
+function sections({takings, entries, debts}, {orders, unrated, issues, listed}, {id, path, period, leaving, changed, orderChanged}) {
   const {ledger} = takings;
   const drivers = driversOf(takings, entries);
   const day = entries && {path, day: period.from, isCashedUp: Boolean(ledger.days[0]?.cashedUpAt), read: () => read(path, period, leaving), changed};
@@ -105,7 +107,7 @@ function sections({takings, entries, debts}, {orders, unrated, listed}, {id, pat
   // The status line must not lag behind a decision that this view shows.
   ledger.till?.items.some(isLeftToManager) && lookForVoids(id);
   const {toCheck, record} = tillLog(ledger, {path, changed, orderChanged}, listed);
-  const notices = [day?.day === today() && unsettledBefore(id, leaving), debtsNotice(id, debts, period), warnings(takings.money, ledger.till),
+  const notices = [issues, day?.day === today() && unsettledBefore(id, leaving), debtsNotice(id, debts, period), warnings(takings.money, ledger.till),
     adjustmentsNotice(ledger, entries, drivers), unrated];
   const closing = () => toCheck || drivers.length > 0
     ? sideBySide(h('div', {}, notices, toCheck, driversPanel(drivers, day)), h('div', {}, cashUpPanel(takings, day), hours))

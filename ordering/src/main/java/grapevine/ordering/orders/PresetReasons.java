@@ -20,7 +20,7 @@ public final class PresetReasons {
           "No proof of age was shown",
           "It was not paid in time.",
           "Dishes were taken off the order.",
-          "This was still owed to you.",
+          "This amount was still to be refunded.",
           "It had already ended, and its dishes, voucher or time have gone to another order.",
           "We are too busy right now.",
           "A dish has sold out.",

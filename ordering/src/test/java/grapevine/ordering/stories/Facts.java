@@ -120,7 +120,8 @@ record Facts(
       case CORRECT_PAYMENTS -> verdictOnCorrecting();
       case CORRECT_TIP -> verdictOnCorrectingTip();
       case VOID -> verdictOnVoiding();
-      case STRIPE_REFUND_FAILS -> possibleIf(!money.stripeRefunds().isEmpty());
+      case STRIPE_REFUND_FAILS ->
+          possibleIf(!money.stripeRefunds().isEmpty() && money.owedPence() == 0);
       case REPAY_BY_TRANSFER, REPAY_IN_CASH -> possibleIf(money.owedPence() > 0);
     };
   }

@@ -37,7 +37,9 @@ enum Step {
   /** The same, but the tip at the door was lower, and so was the payment. */
   CORRECT_TIP,
   VOID,
-  /** The newest refund at Stripe fails. */
+  /**
+   * The newest refund at Stripe fails. A second debt would be a surprise, which CardSearchTest has.
+   */
   STRIPE_REFUND_FAILS,
   /** The refund that failed last is repaid. */
   REPAY_BY_TRANSFER,

@@ -42,22 +42,20 @@ public final class Settlement {
   private final List<Credit> reversedNotes = new ArrayList<>();
 
   /** What those notes had refunded as a tip, and is sold again. */
+  private final Map<Integer, Integer> refundedPortions;
+
   private long withdrawnTipPence;
 
   private final SaleParts sold;
 
   /**
-   * @param unpaidRefunds the ids of the refunds that the provider has not paid
+   * @param unpaid the ids of the refunds that the provider has not paid
    * @param disputedPence what the customer's bank has taken back, which is not paid out again
    * @param isOpen whether somebody may be collecting what is due, so nothing is set off against it
    * @param pricePence is cut to the price of what the order contains
    */
   public Settlement(
-      PostingRules rules,
-      Set<String> unpaidRefunds,
-      long disputedPence,
-      boolean isOpen,
-      long pricePence) {
+      PostingRules rules, Set<String> unpaid, long disputedPence, boolean isOpen, long pricePence) {
     keptDuePence = isOpen ? Math.max(0, rules.openPence()) : 0;
     this.disputedPence = disputedPence;
     this.rules = rules;
@@ -66,24 +64,28 @@ public final class Settlement {
     // A lower price spares the dishes that nobody has paid for yet.
     SaleParts paidFor = before.minus(rules.unpaid(before, rules.openPence()));
     SaleParts wanted = before.minus(paidFor.share(before.totalPence() - pricePence));
-    Map<Integer, Integer> refundedPortions = new TreeMap<>(rules.refundedPortions);
-    for (Entry refund : withdrawable(unpaidRefunds)) {
+    refundedPortions = new TreeMap<>(rules.refundedPortions);
+    for (Entry refund : withdrawable(unpaid)) {
       SaleParts back =
           SaleParts.of(refund.sales()).negated().share(pricePence - wanted.totalPence());
       if (back.totalPence() > 0) {
-        wanted = wanted.plus(back);
+
         Credit note = requireNonNull(refund.credit());
         reversedNotes.add(note);
         withdrawnTipPence += Math.min(note.namedTipPence(), back.tip().totalPence());
         PostingRules.countPortions(refundedPortions, note.lines(), -1);
+        // A removal may have taken over a part of the note, which leaves more for the next one.
+        wanted = wanted.plus(back).within(most(), wanted.totalPence() + back.totalPence());
       }
     }
     boolean stays = rules.isCancelled() || pricePence == before.totalPence();
-    SaleParts most =
-        rules
-            .goodsWithout(refundedPortions)
-            .withoutTip(rules.refundedTipPence() - withdrawnTipPence);
-    sold = stays ? before : wanted.within(most, pricePence);
+
+    sold = stays ? before : wanted.within(most(), pricePence);
+  }
+
+  private SaleParts most() {
+    long tipPence = rules.refundedTipPence() - withdrawnTipPence;
+    return rules.goodsWithout(refundedPortions).withoutTip(tipPence);
   }
 
   public Outcome outcome() {

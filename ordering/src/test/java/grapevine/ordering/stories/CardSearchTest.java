@@ -116,6 +116,22 @@ class CardSearchTest {
     assertThat(search(Rules.CURRENT, 8, events, caps)).isEmpty();
   }
 
+  @Test
+  void two_credit_notes_can_be_withdrawn_although_a_removal_has_taken_over_a_part_of_one() {
+    CardStory story =
+        CardStory.told(
+            Rules.CURRENT,
+            Start.Paying.IDEAL,
+            REFUND_MORE_THAN_A_COLA,
+            REMOVE_COLA,
+            REFUND_COLA,
+            REFUND_FAILS,
+            REFUND_FAILS,
+            SETTLE_OTHERWISE);
+
+    assertThat(story.balance().refundedPence()).isEqualTo(Dish.COLA.pence);
+  }
+
   /** Seed 13082049. */
   @Test
   void a_settlement_sets_nothing_off_against_what_a_driver_may_be_collecting() {

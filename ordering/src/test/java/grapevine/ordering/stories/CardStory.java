@@ -41,6 +41,7 @@ import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.RecordProviderStatus;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.payments.RefundedLine;
+import grapevine.ordering.payments.SettlePayment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -428,10 +429,9 @@ final class CardStory {
         order
             .payment()
             .refundedPence(it -> it.isMade() || it.isRepaid() || it.state() == Refund.State.WANTED);
-    assertThat(
-            order.force(
-                nextId(), (ForcedOperation) prepareSettlement(choice.soldPence(), method).update()))
-        .isTrue();
+    SettlePayment update = (SettlePayment) prepareSettlement(choice.soldPence(), method).update();
+    report(update.outcome().equals(choice) ? null : "The choice that was offered is refused.");
+    assertThat(order.force(nextId(), update)).isTrue();
     unseen = List.of();
     customer.promisedPence = backPence + choice.refundPence();
     setPriceInModel(choice.soldPence());

@@ -6,6 +6,8 @@ import grapevine.ordering.payments.MoneyJournal.Item;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.payments.PaymentIssue;
 import grapevine.ordering.payments.PaymentIssue.Kind;
+import grapevine.ordering.payments.ProviderStatus;
+import grapevine.ordering.payments.ProviderStatus.Dispute;
 import grapevine.ordering.payments.Refund;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -73,6 +75,26 @@ public final class OldPayments {
     return payment.hasAccountRule() && refund.isAutomatic() && firstStopped != null
         ? firstStopped
         : refund.id();
+  }
+
+  /**
+   * An older status knows only the state of the newest dispute, so that one has no id, the time 0,
+   * and the whole payment as its amount.
+   */
+  public static List<Dispute> disputesOf(ProviderStatus status) {
+    return status.dispute() != null && status.disputes().isEmpty()
+        ? List.of(new Dispute(null, status.takenPence(), status.dispute(), 0))
+        : status.disputes();
+  }
+
+  /** Of a dispute in an older record, only the status is known. */
+  public static boolean hasDispute(ProviderStatus status, Dispute listed) {
+    return disputesOf(status).stream()
+        .filter(known -> known.status().equals(listed.status()))
+        .anyMatch(
+            known ->
+                known.id() == null
+                    || (known.id().equals(listed.id()) && known.pence() == listed.pence()));
   }
 
   /** The issue that an older record has for this refund instead of a surprise. */

@@ -1,5 +1,6 @@
 package grapevine.ordering.payments;
 
+import grapevine.ordering.migration.OldPayments;
 import grapevine.ordering.payments.PaymentIssue.Kind;
 import java.util.Optional;
 
@@ -22,8 +23,7 @@ final class DiscrepancyFinder {
       return ofRefund(line.refund(), paymentRecord);
     }
     if (line.dispute() != null) {
-      return paymentRecord.statement().knownDisputes().stream()
-              .anyMatch(known -> agree(known, line.dispute()))
+      return OldPayments.hasDispute(paymentRecord.statement(), line.dispute())
           ? Optional.empty()
           : Optional.of(
               new PaymentIssue(Kind.DISPUTE_DIFFERED, line.dispute().status(), line.pence(), null));
@@ -66,13 +66,6 @@ final class DiscrepancyFinder {
         ? Optional.of(
             new PaymentIssue(Kind.REFUND_DIFFERED, made.id(), made.pence(), made.state().name()))
         : Optional.empty();
-  }
-
-  /** Of a dispute in an older record, only the status is known. */
-  private static boolean agree(ProviderStatus.Dispute known, ProviderStatus.Dispute listed) {
-    return known.status().equals(listed.status())
-        && (known.id() == null
-            || (known.id().equals(listed.id()) && known.pence() == listed.pence()));
   }
 
   private static int progress(ProviderStatus.Stage stage) {

@@ -171,7 +171,7 @@ public record Payment(
   public long disputedPence() {
     return statement == null
         ? 0
-        : statement.knownDisputes().stream()
+        : OldPayments.disputesOf(statement).stream()
             .filter(ProviderStatus.Dispute::withdrawsMoney)
             .mapToLong(ProviderStatus.Dispute::pence)
             .sum();

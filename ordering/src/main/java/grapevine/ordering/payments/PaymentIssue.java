@@ -128,7 +128,7 @@ public record PaymentIssue(Kind kind, String about, long pence, String words, To
   /** Disputes with the same status make one case, because their cases could have the same id. */
   private static Map<String, Long> disputedPenceByStatus(ProviderStatus said) {
     Map<String, Long> sums = new LinkedHashMap<>();
-    said.knownDisputes().stream()
+    OldPayments.disputesOf(said).stream()
         .filter(ProviderStatus.Dispute::needsAttention)
         .forEach(dispute -> sums.merge(dispute.status(), dispute.pence(), Long::sum));
     return sums;

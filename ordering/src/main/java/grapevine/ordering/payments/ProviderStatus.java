@@ -12,7 +12,8 @@ import java.util.Set;
  * @param paymentId null until the customer has tried to pay
  * @param refunds all of this payment, also those that somebody made at the provider
  * @param dispute the provider's word for the state of the newest dispute; null if there is none
- * @param disputes the oldest first. Empty in an older status
+ * @param disputes the oldest first. Empty in an older status, so read {@code
+ *     OldPayments.disputesOf}
  * @param chargedAtOnce true if the customer has paid by a method that knows no hold, such as iDEAL;
  *     else null, and not written
  */
@@ -115,16 +116,6 @@ public record ProviderStatus(
   public ProviderStatus withoutHold() {
     return new ProviderStatus(
         checkoutId, stage, url, paymentId, takenPence, refunds, dispute, disputes, true);
-  }
-
-  /**
-   * The disputes. An older status knows only the state of the newest, so that dispute has no id,
-   * the time 0, and the whole payment as its amount.
-   */
-  public List<Dispute> knownDisputes() {
-    return dispute != null && disputes.isEmpty()
-        ? List.of(new Dispute(null, takenPence, dispute, 0))
-        : disputes;
   }
 
   /** Whether the refund is wanted, and the provider has not made it yet. */

@@ -81,7 +81,7 @@ public final class OrderAccount {
   /** The newest transfer of each refund. */
   private final Map<String, Transfer> refunds = new HashMap<>();
 
-  /** What the order contained when each refund was made. */
+  /** What the order contained at each refund or settlement, by the id of its item. */
   private final Map<String, OrderContents> refundedFrom = new HashMap<>();
 
   private long disputedPence;
@@ -695,9 +695,7 @@ public final class OrderAccount {
     Cause cause =
         new Cause(
             EntryIds.ofJournalItem(index), item.atMillis(), item.isRefund() ? item.id() : null);
-    if (item.isRefund()) {
-      refundedFrom.putIfAbsent(item.id(), contents);
-    }
+    refundedFrom.putIfAbsent(item.id(), contents);
     if (event != null
         && event.operation() instanceof RefundOrder refund
         && refund.postings() != null) {

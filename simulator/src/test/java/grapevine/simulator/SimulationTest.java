@@ -119,6 +119,11 @@ class SimulationTest {
   }
 
   @Test
+  void the_credit_note_of_a_settlement_keeps_the_place_of_its_line() {
+    assertThat(new SeedCheck.Payments().apply(13095129L)).isNull();
+  }
+
+  @Test
   void a_credit_note_with_a_total_of_0_keeps_its_number() {
     assertThat(new SeedCheck.Payments().apply(9701052L)).isNull();
   }

@@ -215,7 +215,7 @@ public final class LedgerChecker {
       checkSoldAtMost(0, left, what);
       return;
     }
-    checkSale(left, order, money.movedTaxPence(order), what);
+    checkSale(left, order, money.movedTaxPence(order) + money.purchase().loweredPence(), what);
     if (keptPence <= 0) {
       long unseenPence =
           money.missedPence(order)
@@ -445,12 +445,12 @@ public final class LedgerChecker {
 
   /** No rate has more than the order, and each has the tax that is due on it. */
   private static void checkSale(
-      Map<String, Long> left, Order order, long movedTaxPence, Object what) {
+      Map<String, Long> left, Order order, long alsoOffPence, Object what) {
     long restPence = balance(left, GROSS);
     long refundedPence =
         order.payment().refunds().stream().mapToLong(OrderPayment.Refunded::pence).sum();
     require(
-        restPence >= order.totalPence() - refundedPence - movedTaxPence,
+        restPence >= order.totalPence() - refundedPence - alsoOffPence,
         WRONG_SALE,
         what,
         "has sold too little");

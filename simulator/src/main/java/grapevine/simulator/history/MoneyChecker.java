@@ -173,7 +173,8 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
             .filter(it -> isAutomatic(it) && shown(it.id(), order) != Refund.State.STOPPED)
             .mapToLong(Refunded::pence)
             .sum();
-    long onlinePence = takenPence() - automaticPence + purchase.waivedPence();
+    long onlinePence =
+        takenPence() - automaticPence + purchase.loweredPence() + purchase.setOffPence();
     return purchase
         .handedOver()
         .filter(handed -> handed.screen().isPaidOnline() || !order.amendments().isEmpty())

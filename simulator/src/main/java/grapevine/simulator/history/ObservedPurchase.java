@@ -32,7 +32,8 @@ public final class ObservedPurchase {
   private final List<CallId> endings = new ArrayList<>();
   private final Map<String, Long> settling = new TreeMap<>();
   private int settlements;
-  private long waivedPence;
+  private long loweredPence;
+  private long setOffPence;
   private long leftDuePence;
   private HandedOver handedOver;
 
@@ -91,8 +92,8 @@ public final class ObservedPurchase {
   public void settled(SettlePayment update, SettlementOffer before) {
     settlements++;
     long raisedPence = update.outcome().soldPence() - before.soldPence();
-    long setOffPence = before.owedPence() - update.outcome().refundPence() - raisedPence;
-    waivedPence += Math.max(0, -raisedPence) + Math.max(0, setOffPence);
+    loweredPence += Math.max(0, -raisedPence);
+    setOffPence += Math.max(0, before.owedPence() - update.outcome().refundPence() - raisedPence);
     leftDuePence += Math.max(0, update.outcome().duePence());
     if (update.method() != PaymentMethod.ONLINE) {
       repaid(SettlePayment.refundIdOf(update.id()), update.outcome().refundPence());
@@ -107,9 +108,14 @@ public final class ObservedPurchase {
     return settlements > 0;
   }
 
-  /** What settlements have taken off the price, or have set off against refunds that were owed. */
-  long waivedPence() {
-    return waivedPence;
+  /** What settlements have taken off the price. */
+  long loweredPence() {
+    return loweredPence;
+  }
+
+  /** What they have taken off what was due, in place of a refund that was owed. */
+  long setOffPence() {
+    return setOffPence;
   }
 
   /** What they have chosen to leave due. */

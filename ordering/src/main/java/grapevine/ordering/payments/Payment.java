@@ -204,8 +204,8 @@ public record Payment(
   }
 
   /**
-   * Whether the provider pays a refund that this record does not expect, as after a restore. An
-   * unknown one that has failed counts too, because staff may have repaid it.
+   * Whether the provider pays a refund that this record does not expect, as after a restore. A
+   * failed one counts too if its id or its amount is unknown, because staff may have repaid it.
    */
   boolean lacksRefundOf(ProviderStatus status) {
     return status.refunds().stream()
@@ -213,7 +213,8 @@ public record Payment(
         .anyMatch(
             made ->
                 made.movesMoney()
-                    || (made.state() == Refund.State.FAILED && refund(made.id()).isEmpty()));
+                    || (made.state() == Refund.State.FAILED
+                        && refund(made.id()).filter(it -> it.pence() == made.pence()).isEmpty()));
   }
 
   public Payment with(List<Refund> changed) {

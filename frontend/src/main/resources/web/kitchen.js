@@ -75,7 +75,7 @@ const VIEWS = new Map([
 
   ['money', {place: 'Money', tab: t('Takings'), needs: 'MANAGE', show: later('moneyView')}],
   ['statement', {place: 'Money', tab: t('Statement'), needs: 'MANAGE', isShown: () => isMarketplace, show: later('statementView')}],
-  ['payments', {place: 'Money', tab: t('Payments'), needs: 'MANAGE', show: withCases(later('paymentsView'))}],
+  ['payments', {place: 'Money', tab: t('Payments'), needs: 'MANAGE', show: withCases(later('paymentsView'), order => openOrder(order, settings().minutes, true))}],
   ['vat', {place: 'Money', tab: TAX_TITLE, needs: 'MANAGE', show: later('vatView')}],
 
   ['hours', {place: 'Settings', tab: t('Hours'), needs: 'COOK', show: allHours}],

@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * What follows when a manager settles a surprise from the provider by naming the order's price.
- * Afterwards nothing is owed: what the customer has really paid beyond that price goes back, and
+ * What the customer has really paid beyond that price goes back, unless a dispute covers it, and
  * what they have paid less is due. It changes no account.
  */
 @NullMarked
@@ -34,16 +34,16 @@ public final class Settlement {
 
   private final PostingRules rules;
   private final Account account;
-
   private final long disputedPence;
   private final long keptDuePence;
 
   /** The credit notes that a higher price withdraws, in full or in part. */
   private final List<Credit> reversedNotes = new ArrayList<>();
 
-  /** What those notes had refunded as a tip, and is sold again. */
+  /** How many portions of each line are still refunded without those notes. */
   private final Map<Integer, Integer> refundedPortions;
 
+  /** What those notes had refunded as a tip, and is sold again. */
   private long withdrawnTipPence;
 
   private final SaleParts sold;
@@ -69,7 +69,6 @@ public final class Settlement {
       SaleParts back =
           SaleParts.of(refund.sales()).negated().share(pricePence - wanted.totalPence());
       if (back.totalPence() > 0) {
-
         Credit note = requireNonNull(refund.credit());
         reversedNotes.add(note);
         withdrawnTipPence += Math.min(note.namedTipPence(), back.tip().totalPence());
@@ -79,7 +78,6 @@ public final class Settlement {
       }
     }
     boolean stays = rules.isCancelled() || pricePence == before.totalPence();
-
     sold = stays ? before : wanted.within(most(), pricePence);
   }
 

@@ -27,7 +27,7 @@ public final class OldPayments {
 
   /** Below level 13, it returns the record as it is. */
   public static Payment current(Payment stored, ForcedState state) {
-    if (stored.surprises() != null || !OldMoneyDecisions.leavesSurprisesToPeople(state.level())) {
+    if (!stored.hasOlderRules() || !OldMoneyDecisions.leavesSurprisesToPeople(state.level())) {
       return stored;
     }
     Payment payment = stored.with(stored.refunds(), Payment.Surprises.NONE);
@@ -53,9 +53,7 @@ public final class OldPayments {
    * Only such a record can be {@linkplain #isGuessed guessed}, so no other needs its journal read.
    */
   public static boolean isOldWithRefunds(Payment payment) {
-    return payment.surprises() == null
-        && payment.checkout() != null
-        && !payment.refunds().isEmpty();
+    return payment.hasOlderRules() && payment.checkout() != null && !payment.refunds().isEmpty();
   }
 
   /**

@@ -118,7 +118,7 @@ public record ReleasedPaymentRules(ForcedState state) {
       long atDoorPence,
       List<RefundedLine> lines) {
     Payment payment = rules().find(orderId).orElse(Payment.of(orderId, restaurantId, null));
-    if (payment.surprises() != null) {
+    if (!payment.hasOlderRules()) {
       return ForcedResult.SUPERSEDED;
     }
     Refundable left = refundable(payment, atDoorPence);

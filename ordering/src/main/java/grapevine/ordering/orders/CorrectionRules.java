@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * Decides refunds, voids and corrections of payments. The decision is a pure function of the order
  * and the command. A replica manager makes it, and adds the postings.
  *
- * @param overruledPence as in {@link OrderAccount#overruledPence}. A correction says whether that
- *     was paid too, so it is recorded even if it changes nothing
+ * @param overruledPence as in {@link HandOvers#overruledPence}. A correction says whether that was
+ *     paid too, so it is recorded even if it changes nothing
  * @param refundedTipPence what refunds have named as a tip
  */
 @NullMarked
@@ -61,7 +61,7 @@ public record CorrectionRules(
     PreparedCorrection decided =
         new CorrectionRules(
                 found.order(),
-                account.overruledPence(),
+                account.handOvers().overruledPence(),
                 account.rules().refundedTipPence(),
                 command,
                 zone)

@@ -120,7 +120,8 @@ final class CustomerHistory {
   private Optional<OrderStatus> statusUnlessLost(OperationRow row) throws CommittedState.Outdated {
     return order(row)
         .filter(
-            found -> found.order().refunds().isEmpty() || !found.account().areAllDishesRefunded())
+            found ->
+                found.order().refunds().isEmpty() || !new RefundedDishes(found.account()).areAll())
         .map(OrderReader.Found::exactStatus)
         .filter(status -> !status.isLost());
   }

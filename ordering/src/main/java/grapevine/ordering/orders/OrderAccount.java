@@ -10,14 +10,12 @@ import grapevine.ordering.books.EntryKind;
 import grapevine.ordering.books.PostingRules;
 import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.books.Sale;
-import grapevine.ordering.books.SaleParts;
 import grapevine.ordering.books.Transfer;
 import grapevine.ordering.marketplace.PayPromise;
 import grapevine.ordering.migration.OldBooks;
 import grapevine.ordering.migration.ReleasedJournal;
 import grapevine.ordering.migration.ReleasedOrders;
 import grapevine.ordering.migration.ReleasedRefundRules;
-import grapevine.ordering.offers.AppliedOffer;
 import grapevine.ordering.payments.IssueCreditNotes;
 import grapevine.ordering.payments.MoneyJournal;
 import grapevine.ordering.payments.Payment;
@@ -61,15 +59,9 @@ public final class OrderAccount {
   private OrderStatus reached;
   private Cause cancellation = Cause.undated(EntryIds.EXPIRY);
 
-  /** The first hand-over with each fingerprint. */
-  private final Map<String, HandOver> handOvers = new HashMap<>();
-
-  private @Nullable HandOver handOver;
-  private long handedOverAtMillis;
-  private @Nullable HandOver overruled;
-  private boolean hasRuling;
+  private final HandOvers handOvers = new HandOvers();
+  private final PostedRefunds refunds = new PostedRefunds();
   private @Nullable String driverId;
-  private boolean isHandOverFinal;
   private boolean arePaymentsStated;
 
   /** What hand-overs and corrections have added to the tip of the placed order. Can be negative. */
@@ -77,9 +69,6 @@ public final class OrderAccount {
 
   /** What was paid at the door beyond what was due then. */
   private long excessPence;
-
-  /** The newest transfer of each refund. */
-  private final Map<String, Transfer> refunds = new HashMap<>();
 
   /** What the order contained at each refund or settlement, by the id of its item. */
   private final Map<String, OrderContents> refundedFrom = new HashMap<>();
@@ -222,50 +211,6 @@ public final class OrderAccount {
         && operations.stream().anyMatch(VoidTap::waitsForManager);
   }
 
-  /**
-   * Whether refunds have taken every dish off the sale, whatever is left of fees and tip. A dish
-   * that a discount has made free has no price to refund. It goes with the other dishes or the fees
-   * if those are refunded by amount, which is for the whole order, but not if a refund names them.
-   */
-  public boolean areAllDishesRefunded() {
-    List<Integer> dishes =
-        IntStream.range(0, contents.lines().size())
-            .filter(place -> contents.lines().get(place).linePence() > 0)
-            .boxed()
-            .toList();
-    if (dishes.isEmpty() || dishes.stream().anyMatch(it -> rules.soldPence(numberOfLine(it)) > 0)) {
-      return false;
-    }
-    List<Integer> unnamed =
-        dishes.stream().filter(it -> rules.refundablePortions(numberOfLine(it)) > 0).toList();
-    return unnamed.isEmpty()
-        || areFeesRefundedByAmount()
-        || contents.breakdown().lines().stream()
-            .anyMatch(
-                it -> it.grossPence() > 0 && it.line() != null && unnamed.contains(it.line()));
-  }
-
-  /**
-   * Whether refunds give the customer's voucher, code or reward back. A voucher that has paid for
-   * all dishes stays used, because the operator's statement still pays the restaurant for it.
-   */
-  boolean doRefundsReturnUses() {
-    boolean hasVoucher =
-        contents.offers().isEmpty()
-            ? placed.voucher() != null
-            : contents.offers().stream().anyMatch(AppliedOffer::cameFromVoucher);
-    boolean isFoodFree =
-        contents.breakdown().lines().stream()
-            .noneMatch(it -> it.line() != null && it.grossPence() > 0);
-    return areAllDishesRefunded() && !(hasVoucher && isFoodFree);
-  }
-
-  private boolean areFeesRefundedByAmount() {
-    boolean hasUnnamedFee =
-        contents.serviceFeePence() > 0 || rules.refundablePortions(SaleParts.DELIVERY_FEE) > 0;
-    return hasUnnamedFee && account().sold().totalPence() == 0;
-  }
-
   public Account account() {
     return rules.account();
   }
@@ -303,15 +248,7 @@ public final class OrderAccount {
 
   /** The refunds with the money that has moved. The payment record has them before rounding. */
   public List<Refund> refunds() {
-    return paying.refunds().stream().map(this::asMoved).toList();
-  }
-
-  private Refund asMoved(Refund refund) {
-    Transfer transfer = refunds.get(refund.id());
-    return transfer == null || transfer.roundingPence() == null
-        ? refund
-        : new Refund(
-            refund.id(), -transfer.pence(), refund.state(), refund.reason(), refund.atMillis());
+    return paying.refunds().stream().map(refunds::asMoved).toList();
   }
 
   public Refundable refundable() {
@@ -380,28 +317,8 @@ public final class OrderAccount {
         : method() == PaymentMethod.CASH;
   }
 
-  /** The hand-over that counts; null if there is none. */
-  public @Nullable HandOver handOver() {
-    return handOver;
-  }
-
-  /** The taps of all hand-overs. Empty if there is none, or if an older one names no tap. */
-  List<Long> handOverTapIds() {
-    List<Long> ids = new ArrayList<>();
-    for (OrderEvent event : operations) {
-      if (event instanceof OrderCommand command && command.target() == OrderStatus.COMPLETED) {
-        Long id = command.handOver() == null ? null : command.handOver().tapId();
-        if (id == null) {
-          return List.of();
-        }
-        ids.add(id);
-      }
-    }
-    return ids;
-  }
-
-  public long handedOverAtMillis() {
-    return handedOverAtMillis;
+  public HandOvers handOvers() {
+    return handOvers;
   }
 
   /** When the order was handed over ahead of its day; {@code Long.MAX_VALUE} if it was not. */
@@ -410,18 +327,6 @@ public final class OrderAccount {
         .filter(OrderCommand::handsOverEarly)
         .mapToLong(OrderCommand::atMillis)
         .reduce(journal.handedOverMillis(), Math::min);
-  }
-
-  /** Whether a manager has corrected the payments since the hand-over. */
-  public boolean isHandOverFinal() {
-    return isHandOverFinal;
-  }
-
-  /** What a concurrent hand-over has reversed, until a manager has said what is right. */
-  public long overruledPence() {
-    return overruled == null || isHandOverFinal || hasRuling
-        ? 0
-        : PaymentPart.sum(overruled.payments().stream().filter(it -> it.method() != null).toList());
   }
 
   /** The tip beyond that of the placed order: what was given at the hand-over, as corrected. */
@@ -439,13 +344,15 @@ public final class OrderAccount {
   long payablePence() {
     long openPence = rules.openPence();
     long duePence =
-        handOver != null || reached == OrderStatus.COMPLETED ? Math.max(0, openPence) : 0;
+        handOvers.standing() != null || reached == OrderStatus.COMPLETED
+            ? Math.max(0, openPence)
+            : 0;
     return Math.max(
         0, collectedExactlyPence() + duePence - Math.min(excessPence, Math.max(0, -openPence)));
   }
 
   @Nullable Transfer transferOf(String refundId) {
-    return refunds.get(refundId);
+    return refunds.transferOf(refundId);
   }
 
   /** The refund with the postings that it adds to this account. */
@@ -601,21 +508,13 @@ public final class OrderAccount {
     reached = reached.join(target);
   }
 
-  /** Of several hand-overs all but one are reversed, unless the customer has paid twice. */
   private void handOver(OrderCommand command) {
     HandOver next =
         command.handOver() != null
             ? command.handOver()
             : released.handOver(command, method(), rules.openPence());
-    if (next == null) {
-      return;
-    }
-    HandOver same = handOvers.putIfAbsent(next.fingerprint(), next);
-    if (same != null) {
-      // The same money counts once, but the owner has to hear if another tap has recorded it.
-      boolean isOtherTap =
-          same.tapId() != null && next.tapId() != null && !same.tapId().equals(next.tapId());
-      overruled = overruled == null && isOtherTap ? next : overruled;
+    HandOvers.Effect effect = next == null ? null : handOvers.add(next, command.atMillis());
+    if (next == null || effect == null) {
       return;
     }
     Cause cause =
@@ -624,13 +523,8 @@ public final class OrderAccount {
     long overpaidBefore = Math.max(0, -rules.openPence());
     driverId = driverId == null ? released.driverOf(command, courier()) : driverId;
     rules.post(PostingRules.payment(cause, transfers(next.payments()), next.roundingPence()));
-    boolean wins = handOver == null || (!isHandOverFinal && outranks(next, handOver));
-    HandOver lost = wins ? handOver : next;
-    hasRuling |= next.ruling() != null;
-    if (next.ruling() == HandOver.Ruling.BOTH) {
-      arePaymentsStated = true;
-    } else if (lost != null) {
-      overruled = lost;
+    HandOver lost = effect.reversed();
+    if (lost != null) {
       List<Transfer> back = transfers(lost.payments()).stream().map(Transfer::reversed).toList();
       rules.post(
           PostingRules.payment(
@@ -638,15 +532,13 @@ public final class OrderAccount {
               back,
               -lost.roundingPence()));
     }
-    if (wins) {
-      long moreTipPence = next.tipPence() - (handOver == null ? 0 : handOver.tipPence());
-      handOver = next;
-      handedOverAtMillis = command.atMillis();
-      arePaymentsStated |= next.stated() || (placed.wasPaidAtOnce() && !next.payments().isEmpty());
-      if (moreTipPence != 0) {
-        changeTip(moreTipPence);
-        rules.change(cause.and("tip"), EntryKind.TIP, numbers.goodsOf(contents), false);
-      }
+    boolean statesPayments =
+        next.stated() || (placed.wasPaidAtOnce() && !next.payments().isEmpty());
+    arePaymentsStated |=
+        next.ruling() == HandOver.Ruling.BOTH || (effect.counts() && statesPayments);
+    if (effect.tipChangePence() != 0) {
+      changeTip(effect.tipChangePence());
+      rules.change(cause.and("tip"), EntryKind.TIP, numbers.goodsOf(contents), false);
     }
     excessPence = Math.max(0, excessPence + Math.max(0, -rules.openPence()) - overpaidBefore);
   }
@@ -654,12 +546,6 @@ public final class OrderAccount {
   private void changeTip(long pence) {
     tipChangePence += pence;
     contents = contents.plusTip(pence);
-  }
-
-  private boolean outranks(HandOver next, HandOver standing) {
-    return next.ruling() == null
-        ? !hasRuling && HandOver.RANK.compare(next, standing) > 0
-        : next.ruling() == HandOver.Ruling.SECOND;
   }
 
   private void correct(CorrectPayments correction) {
@@ -679,7 +565,7 @@ public final class OrderAccount {
     }
     excessPence = Math.max(0, collectedExactlyPence() - payablePence);
     arePaymentsStated = true;
-    isHandOverFinal |= handOver != null;
+    handOvers.makeFinal();
   }
 
   private List<Entry> entriesOf(CorrectPayments correction, Cause cause) {
@@ -704,12 +590,10 @@ public final class OrderAccount {
       IntStream.range(0, parts.size()).forEach(i -> refunds.put(refund.idOfPart(i), parts.get(i)));
     } else if (rules instanceof ReleasedRefundRules old && ReleasedJournal.isReleased(item)) {
       refunds.put(
-          item.id(), old.postItem(cause, item, linesOf(item.lines()), refunds.get(item.id())));
-    } else if (item.isRefund()) {
-      postRefund(cause, item);
-    } else if (item.kind() == MoneyJournal.Kind.SETTLED) {
-      rules.post(item.entries());
-      refunds.put(item.id(), transferOf(item));
+          item.id(),
+          old.postItem(cause, item, linesOf(item.lines()), refunds.transferOf(item.id())));
+    } else if (item.isRefund() || item.kind() == MoneyJournal.Kind.SETTLED) {
+      refunds.post(rules, cause, item);
     } else if (item.kind() == MoneyJournal.Kind.DISPUTED) {
       rules.dispute(cause, disputedPence - item.pence());
       disputedPence = item.pence();
@@ -721,29 +605,6 @@ public final class OrderAccount {
     if (item.seen() != null) {
       rules.fixSequence();
     }
-  }
-
-  /** An automatic refund, what the provider has reported, or a repayment. */
-  private void postRefund(Cause cause, MoneyJournal.Item item) {
-    Transfer transfer = transferOf(item);
-    refunds.put(item.id(), transfer);
-    if (item.kind() == MoneyJournal.Kind.DIFFERED) {
-      rules.postDifference(cause, item.pence());
-    } else if (item.kind() == MoneyJournal.Kind.REPAID) {
-      rules.repay(cause, transfer.method(), item.pence());
-    } else if (item.isAutomaticRefund()) {
-      rules.post(rules.automaticRefund(cause, List.of(transfer)));
-    } else {
-      rules.post(rules.refund(cause, List.of(transfer), List.of(), 0));
-    }
-  }
-
-  private static Transfer transferOf(MoneyJournal.Item item) {
-    boolean namesMethod =
-        item.kind() == MoneyJournal.Kind.REPAID || item.kind() == MoneyJournal.Kind.SETTLED;
-    ReportedPaymentMethod online = ReportedPaymentMethod.ONLINE;
-    return Transfer.returning(
-        online, namesMethod ? PaymentPart.wayOf(item.method()) : online, item.pence());
   }
 
   /**

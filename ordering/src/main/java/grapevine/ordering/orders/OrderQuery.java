@@ -332,7 +332,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
    * @param customerId the customer who placed the order
    * @param actors the roles in which the viewer may act on the order, sorted; empty for an operator
    *     who may only read it
-   * @param handOverTapIds as in {@link OrderAccount#handOverTapIds}; not written if it is empty
+   * @param handOverTapIds as in {@link HandOvers#tapIdsIn}; not written if it is empty
    * @param firstAmbiguousLine as in {@link Shown#mayMeanAnotherDish}
    */
   record FoundOrder(
@@ -355,12 +355,9 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
       this(order, exactStatus, customerId, actors, List.of(), null);
     }
 
-    FoundOrder withHandOverTapIds(List<Long> ids) {
-      return new FoundOrder(order, exactStatus, customerId, actors, ids, firstAmbiguousLine);
-    }
-
-    FoundOrder withFirstAmbiguousLine(Integer line) {
-      return new FoundOrder(order, exactStatus, customerId, actors, handOverTapIds, line);
+    /** With what a front end needs to recognise a repeated hand-over, or a line that has moved. */
+    FoundOrder with(List<Long> tapIds, Integer ambiguousLine) {
+      return new FoundOrder(order, exactStatus, customerId, actors, tapIds, ambiguousLine);
     }
   }
 

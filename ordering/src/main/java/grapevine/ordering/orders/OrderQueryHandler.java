@@ -89,8 +89,10 @@ public record OrderQueryHandler(CommittedState committed, OrderReader orders, Fa
     }
     return rights(found, get.viewer())
         .found(get.viewer(), found.order(), found.exactStatus())
-        .map(it -> it.withHandOverTapIds(found.account().handOverTapIds()))
-        .<Answer>map(it -> it.withFirstAmbiguousLine(found.firstAmbiguousLine()))
+        .<Answer>map(
+            it ->
+                it.with(
+                    HandOvers.tapIdsIn(found.account().operations()), found.firstAmbiguousLine()))
         .orElseGet(OrderQueryHandler::unknown);
   }
 

@@ -43,8 +43,7 @@ record PaymentSync(OrderAccount order) {
       hash = mix(mix(hash, refund.pence()), refund.countedPence());
     }
     // A settlement lets automatic refunds go on.
-    int settlements = payment.surprises() == null ? 0 : payment.surprises().settlements();
-    return settlements == 0 ? hash : mix(hash, settlements);
+    return payment.settlements() == 0 ? hash : mix(hash, payment.settlements());
   }
 
   SyncPaymentWithAccount update(long nowMillis) {
@@ -160,7 +159,7 @@ record PaymentSync(OrderAccount order) {
             .noneMatch(event -> event instanceof AmendOrder || event instanceof RemoveOrderItems);
   }
 
-  private static long mix(long hash, long value) {
+  static long mix(long hash, long value) {
     return Long.rotateLeft(hash * MULTIPLIER, 31) + value;
   }
 }

@@ -20,9 +20,9 @@ import org.jspecify.annotations.NullMarked;
 public record SettlementRules(OrderAccount order) {
   public OrderQuery.PreparedPaymentSettlement prepare(OrderQuery.PreparePaymentSettlement request) {
     String refundId = SettlePayment.refundIdOf(request.id());
-    if (!order.paying().isUnsettled() || order.transferOf(refundId) != null) {
-      return new OrderQuery.PreparedPaymentSettlement(
-          offer(List.of()), null, order.transferOf(refundId) != null);
+    boolean isRepeat = order.transferOf(refundId) != null;
+    if (isRepeat || !order.paying().isUnsettled()) {
+      return new OrderQuery.PreparedPaymentSettlement(offer(List.of()), null, isRepeat);
     }
     List<Settlement> choices =
         request.soldPence() == null ? usualChoices() : List.of(at(request.soldPence()));

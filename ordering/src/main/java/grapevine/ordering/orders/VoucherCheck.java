@@ -17,8 +17,6 @@ public record VoucherCheck(long fingerprint, boolean areUsed) {
   /** The fingerprint of every order whose status alone says whether its voucher is used. */
   private static final long STATUS_DECIDES = 0;
 
-  private static final long MULTIPLIER = 0x9e3779b97f4a7c15L;
-
   static VoucherCheck byStatus(ReservedResources reserved) {
     return new VoucherCheck(STATUS_DECIDES, reserved == ReservedResources.ALL);
   }
@@ -29,7 +27,7 @@ public record VoucherCheck(long fingerprint, boolean areUsed) {
       return byStatus(order.rightlyReserved());
     }
     boolean isSold = !order.status().isLost() || account.standsAlthoughCancelled();
-    return new VoucherCheck(fingerprint, isSold && !account.doRefundsReturnUses());
+    return new VoucherCheck(fingerprint, isSold && !new RefundedDishes(account).returnUses());
   }
 
   boolean isOutdated(OrderProgress order) {
@@ -44,10 +42,9 @@ public record VoucherCheck(long fingerprint, boolean areUsed) {
     }
     // The hash of the payment record would keep a trace of the refunds' reasons after an erasure.
     Payment payment = paying.book();
-    long hash =
-        payment == null || payment.surprises() == null ? 1 : 1L + payment.surprises().settlements();
+    long hash = payment == null ? 1 : 1L + payment.settlements();
     for (Refund refund : paying.refunds()) {
-      hash = 31 * (hash * MULTIPLIER + refund.pence()) + refund.countedPence();
+      hash = PaymentSync.mix(PaymentSync.mix(hash, refund.pence()), refund.countedPence());
     }
     return hash
         + order.events().stream().mapToLong(it -> MoneyJournal.fingerprint(it.callId())).sum();

@@ -83,9 +83,14 @@ public record Payment(
     return accountRule != null;
   }
 
+  /** Whether it is from below feature level 13, and no update has changed it at that level. */
+  public boolean hasOlderRules() {
+    return surprises == null;
+  }
+
   /** Whether the order's account decides the capture and the automatic refunds. */
   public boolean followsAccount() {
-    return hasAccountRule() || surprises != null;
+    return hasAccountRule() || !hasOlderRules();
   }
 
   /** Whether a surprise waits for a manager. Until then, no automatic refund is decided. */
@@ -96,6 +101,11 @@ public record Payment(
 
   public boolean hasHadSurprise() {
     return surprises != null && !surprises.equals(Surprises.NONE);
+  }
+
+  /** How often a manager has settled a surprise. */
+  public int settlements() {
+    return surprises == null ? 0 : surprises.settlements;
   }
 
   /** The action that makes the provider and this record agree. */

@@ -101,11 +101,11 @@ public record PaymentIssue(Kind kind, String about, long pence, String words, To
     for (Refund refund : paymentRecord.refunds()) {
       if (refund.state() == Refund.State.FAILED) {
         cases.add(new PaymentIssue(Kind.OWED, refund.id(), refund.pence(), disputed));
-      } else if (paymentRecord.surprises() == null) {
+      } else if (paymentRecord.hasOlderRules()) {
         OldPayments.issueOf(refund).ifPresent(cases::add);
       }
     }
-    if (paymentRecord.surprises() == null) {
+    if (paymentRecord.hasOlderRules()) {
       cases.addAll(OldPayments.overlapsOf(paymentRecord));
     } else if (paymentRecord.isUnsettled()) {
       cases.add(new PaymentIssue(Kind.SURPRISE, null, 0, null));

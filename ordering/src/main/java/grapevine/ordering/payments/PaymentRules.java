@@ -78,7 +78,7 @@ public record PaymentRules(ForcedState state) {
       return ForcedResult.SUPERSEDED;
     }
     Payment before = current(stored);
-    if (before.surprises() == null) {
+    if (before.hasOlderRules()) {
       return new ReleasedPaymentRules(state).note(before, note);
     }
     ProviderReport report = ProviderReport.of(before, note);
@@ -125,7 +125,7 @@ public record PaymentRules(ForcedState state) {
     }
     long atMillis = Objects.requireNonNullElse(mark.atMillis(), owed.atMillis());
     Cause cause = new Cause(atMillis, List.of(), null, mark.method());
-    if (payment.surprises() == null) {
+    if (payment.hasOlderRules()) {
       return new ReleasedPaymentRules(state).repaid(payment, owed, cause);
     }
     List<Refund> refunds = new ArrayList<>(payment.refunds());
@@ -185,7 +185,7 @@ public record PaymentRules(ForcedState state) {
    */
   public void keep(Payment payment, Cause cause, List<Item> items) {
     List<Item> added =
-        payment.surprises() == null ? ReleasedJournal.itemsFor(payment, cause, state) : items;
+        payment.hasOlderRules() ? ReleasedJournal.itemsFor(payment, cause, state) : items;
     MoneyJournal.add(added, payment.orderId(), payment.restaurantId(), state);
     Optional<Payment> before = find(payment.orderId());
     new PaymentIssueRules(state).follow(before, payment, cause.atMillis());

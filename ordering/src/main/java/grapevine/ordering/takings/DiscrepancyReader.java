@@ -73,7 +73,7 @@ public record DiscrepancyReader(FactReader facts, OrderReader orders) {
     if (order == null) {
       return OrderQueryHandler.unknown();
     }
-    if (happened == HandOver.Ruling.SECOND && order.isHandOverFinal()) {
+    if (happened == HandOver.Ruling.SECOND && order.handOvers().isFinal()) {
       return invalid(
           "This order’s payment has been corrected since. Keep the first, and correct it again if it is wrong.");
     }
@@ -84,9 +84,9 @@ public record DiscrepancyReader(FactReader facts, OrderReader orders) {
     // The cash of a delivery is with its driver, and not in the till.
     if (cashedUpAt != null && order.service() == FulfilmentType.COLLECTION) {
       boolean dropsFirst =
-          happened == HandOver.Ruling.SECOND && order.handedOverAtMillis() < cashedUpAt;
+          happened == HandOver.Ruling.SECOND && order.handOvers().atMillis() < cashedUpAt;
       latePence += second.atMillis() < cashedUpAt ? cashOf(second.handOver()) : 0;
-      latePence -= dropsFirst ? cashOf(order.handOver()) : 0;
+      latePence -= dropsFirst ? cashOf(order.handOvers().standing()) : 0;
     }
     return new LedgerQuery.PreparedSettlement(
         null,

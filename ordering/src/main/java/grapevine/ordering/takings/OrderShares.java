@@ -33,6 +33,7 @@ final class OrderShares {
   private final MarketplaceTerms terms;
   private final boolean hasOldDelivery;
   private final boolean hasOperatorsVoucher;
+  private final KeptShares kept = new KeptShares();
 
   private long foodPence;
   private long serviceFeePence;
@@ -41,25 +42,6 @@ final class OrderShares {
   private long paidPence;
   private long refundedPence;
   private long refundedInPersonPence;
-
-  /**
-   * What the books count as returned of the online payment, although Stripe has not returned it.
-   * Negative while Stripe has returned more than a manager has explained.
-   */
-  private long unreturnedPence;
-
-  /** The part of that whose refund has failed at Stripe, which staff cannot make up. */
-  private long failedPence;
-
-  /** The most that was ever sold. */
-  private long mostFoodPence;
-
-  private long mostServiceFeePence;
-
-  /** What is no longer sold, but is shared as if it was. See {@link #keepSharing}. */
-  private long keptFoodPence;
-
-  private long keptServiceFeePence;
 
   /**
    * @param terms those of the day of the sale
@@ -100,44 +82,11 @@ final class OrderShares {
   }
 
   private void post(Entry entry) {
-    long foodBefore = foodPence + keptFoodPence;
-    long serviceFeeBefore = serviceFeePence + keptServiceFeePence;
-    long withheldBefore = withheldPence();
-    long unreturnedBefore = unreturnedPence;
     postTransfers(entry);
-    long changePence = unreturnedPence - unreturnedBefore;
-    if (changePence < 0 || isFailure(entry)) {
-      failedPence = Math.max(0, failedPence + changePence);
-    }
     if (entry.kind() != EntryKind.CASH_ROUNDING) {
       postSales(entry);
     }
-    mostFoodPence = Math.max(mostFoodPence, foodPence);
-    mostServiceFeePence = Math.max(mostServiceFeePence, serviceFeePence);
-    long withheldPence = withheldPence();
-    // What is sold again is not shared twice, and neither is what Stripe has returned after all.
-    keptServiceFeePence =
-        Math.min(
-            withheldPence, Math.min(keptServiceFeePence, mostServiceFeePence - serviceFeePence));
-    keptFoodPence =
-        Math.min(
-            withheldPence - keptServiceFeePence,
-            Math.min(keptFoodPence, mostFoodPence - foodPence));
-    long morePence = withheldPence - withheldBefore;
-    if (morePence <= 0) {
-      return;
-    }
-    if (morePence > -entry.sales().stream().mapToLong(Sale::grossPence).sum()) {
-      // It returns an overpayment, which an earlier entry has taken off the sale.
-      keepSharing(morePence, mostFoodPence, mostServiceFeePence);
-    } else {
-      keepSharing(morePence, foodBefore, serviceFeeBefore);
-    }
-  }
-
-  /** What only the restaurant's staff say that they have returned of the online payment. */
-  private long withheldPence() {
-    return Math.max(0, unreturnedPence - failedPence);
+    kept.post(entry, isFailure(entry), new KeptShares.Amounts(foodPence, serviceFeePence));
   }
 
   /** A refund that was cancelled has the same kind of entry, but the owner can cause that. */
@@ -155,27 +104,11 @@ final class OrderShares {
     for (Transfer transfer : entry.transfers()) {
       long pence = transfer.method() == ReportedPaymentMethod.UNPAID ? 0 : transfer.pence();
       paidPence += pence;
-      if (transfer.payment() == ReportedPaymentMethod.ONLINE
-          && transfer.method() != ReportedPaymentMethod.ONLINE) {
-        unreturnedPence -= transfer.settledPence();
-      }
       if (isRefund) {
         refundedPence -= pence;
         refundedInPersonPence -= transfer.method() == ReportedPaymentMethod.ONLINE ? 0 : pence;
       }
     }
-  }
-
-  /**
-   * Stripe has paid the restaurant, and only its staff say that they have given the money back. So
-   * the operator keeps its share of that much food and service fee, up to these amounts.
-   */
-  private void keepSharing(long pence, long foodMaxPence, long serviceFeeMaxPence) {
-    long serviceFee =
-        Math.min(pence, Math.max(0, serviceFeeMaxPence - serviceFeePence - keptServiceFeePence));
-    keptServiceFeePence += serviceFee;
-    keptFoodPence +=
-        Math.min(pence - serviceFee, Math.max(0, foodMaxPence - foodPence - keptFoodPence));
   }
 
   private void postSales(Entry entry) {
@@ -195,8 +128,8 @@ final class OrderShares {
   }
 
   private Shares shares(OrderContents contents) {
-    long sharedFoodPence = foodPence + keptFoodPence;
-    long sharedServiceFeePence = serviceFeePence + keptServiceFeePence;
+    long sharedFoodPence = kept.shared().foodPence();
+    long sharedServiceFeePence = kept.shared().serviceFeePence();
     boolean isFree = isFoodFree(contents);
     boolean isSold =
         sharedFoodPence + sharedServiceFeePence + deliveryFeePence + tipPence > 0

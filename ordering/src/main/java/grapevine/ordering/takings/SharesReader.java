@@ -99,7 +99,7 @@ record SharesReader(
    */
   private boolean hasChangedAfterMonth(OrderLedger ledger) {
     long endMillis = day.endOfMonthMillis();
-    return ledger.order().handedOverAtMillis() >= endMillis
+    return ledger.order().handOvers().atMillis() >= endMillis
         || new CourierEarnings(ledger.order()).hasChangedSince(endMillis)
         || ledger.booked().stream()
             .map(entry -> entry.cause().happenedMillis())

@@ -254,7 +254,7 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
                 order));
       }
     }
-    HandOver handOver = order.handOver();
+    HandOver handOver = order.handOvers().standing();
     String takenBy = handOver == null ? null : handOver.by();
     ObjLongConsumer<Kind> name =
         (kind, pence) -> {
@@ -266,7 +266,7 @@ public record TillLog(long movedPence, List<Item> items, int omitted) {
         Kind.METHOD_NOT_STATED, Math.max(0, order.account().leftOf(ReportedPaymentMethod.AT_DOOR)));
     name.accept(Kind.UNPAID, order.unpaidPence());
     name.accept(Kind.OVERPAID, order.balance().overpaidPence());
-    name.accept(Kind.PAYMENT_REPLACED, order.overruledPence());
+    name.accept(Kind.PAYMENT_REPLACED, order.handOvers().overruledPence());
     DeviceSale sale = order.placed().deviceSale();
     if (sale != null) {
       name.accept(Kind.OTHER_PRICE, sale.overMenuPence());

@@ -12433,7 +12433,7 @@ components:
         reward: {$ref: '#/components/schemas/Reward'}
         reason:
           enum: [OTHER_RESTAURANT, ENDED, NOT_STARTED, USED_UP, NOT_FIRST_ORDER, OUTSIDE_HOURS, OTHER_SERVICE, DISH_MISSING, BELOW_MINIMUM,
-            REWARD_DISH_MISSING, ORDERS_MISSING, NOTHING_TO_SAVE, BETTER_OFFER, NO_MAJORITY, NOT_AT_COUNTER, NOT_FOR_STAFF]
+            REWARD_DISH_MISSING, ORDERS_MISSING, NOTHING_TO_SAVE, BETTER_OFFER, NO_MAJORITY, NOT_AT_COUNTER]
           description: >-
             DISH_MISSING: the basket has no dish that the conditions ask for. REWARD_DISH_MISSING: the basket lacks the dishes that the reward is taken
             off. ORDERS_MISSING: this order counts towards an offer for every nth order. NOTHING_TO_SAVE: for example, delivery is free already.

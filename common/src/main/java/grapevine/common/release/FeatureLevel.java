@@ -106,9 +106,6 @@ public final class FeatureLevel {
   /** New terms of a marketplace keep later ones, and say which delivered orders they reprice. */
   public static final int CONFIRMED_TERMS = 13;
 
-  /** The staff of a marketplace's restaurants cannot redeem the operator's vouchers. */
-  public static final int OPERATOR_VOUCHERS = 13;
-
   /** A report can take several queries, each of which goes on where the last one stopped. */
   public static final int REPORT_STEPS = 13;
 

@@ -43,8 +43,7 @@ public record OfferHint(
     NOTHING_TO_SAVE,
     BETTER_OFFER,
     NO_MAJORITY,
-    NOT_AT_COUNTER,
-    NOT_FOR_STAFF
+    NOT_AT_COUNTER
   }
 
   /**
@@ -99,10 +98,6 @@ public record OfferHint(
               ? translator.text("{{offer}} is only for delivery.", named)
               : translator.text("{{offer}} is only for collection.", named);
       case NOT_AT_COUNTER -> translator.text("{{offer}} does not apply at the counter.", named);
-      case NOT_FOR_STAFF ->
-          translator.text(
-              "{{offer}} is only for customers who order online. A restaurant’s staff cannot redeem it.",
-              named);
       case DISH_MISSING ->
           translator.text("{{offer}} needs a dish that your basket does not have.", named);
       case BELOW_MINIMUM ->

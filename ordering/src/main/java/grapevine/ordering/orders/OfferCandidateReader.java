@@ -43,11 +43,7 @@ record OfferCandidateReader(OfferReader offers, VoucherReader vouchers, OrderRea
         OfferCandidate typed = candidate(own.get(), customerId, history);
         found.add(isFor(channel, own.get()) ? typed : typed.barredBy(Reason.NOT_AT_COUNTER));
       } else {
-        boolean isBarred =
-            channel != Channel.ONLINE && vouchers.isOnlyForCustomers(basket.voucher());
-        voucher(basket, customerId)
-            .map(it -> isBarred ? it.barredBy(Reason.NOT_FOR_STAFF) : it)
-            .ifPresent(found::add);
+        voucher(basket, customerId).ifPresent(found::add);
       }
     }
     return found;

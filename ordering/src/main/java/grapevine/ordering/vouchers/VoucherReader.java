@@ -1,9 +1,7 @@
 package grapevine.ordering.vouchers;
 
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.accounts.FactReader;
-import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.CursorCodec;
 import grapevine.ordering.text.VoucherCodeParser;
@@ -83,13 +81,6 @@ public record VoucherReader(CommittedState committed, FactReader facts, BuiltInV
 
   private boolean isVoucher(String code) throws CommittedState.Outdated {
     return catalogue.hasVoucher(code) || issued(code).isPresent();
-  }
-
-  /** Whether a code that exists is one of a marketplace's operator, who may have to pay for it. */
-  public boolean isOnlyForCustomers(String typed) throws CommittedState.Outdated {
-    return committed.level() >= FeatureLevel.OPERATOR_VOUCHERS
-        && facts.settings().business() == Settings.Business.MARKETPLACE
-        && issued(typed).map(VoucherFact::restaurantId).isEmpty();
   }
 
   /** The limits of a built-in voucher. */

@@ -79,12 +79,24 @@ record DeviceOrderApi(PlaceOrderApi placing) {
     if (charged == null || prepared.existing() != null) {
       return placing.carryOut(call, placement, seen);
     }
-    LateSalePricing late = new LateSalePricing(placement.basket(), charged, prepared.quote());
-    return withAllRates(call, placement, late)
+    String restaurantId = placement.basket().restaurantId();
+    return StaffVoucherCheck.issue(call, restaurantId, placement.channel(), prepared.quote())
         .thenCompose(
-            rated ->
-                placeAsCharged(
-                    call, placement, seen, request, tap, rated.quote(placement.atMillis())));
+            barred -> {
+              if (barred.isPresent()) {
+                // The discount has been given, so it is recorded as the restaurant's own.
+                OrderToPlace plain = placement.withoutVoucher();
+                return placing
+                    .prepare(call, plain)
+                    .thenCompose(again -> place(call, plain, again, request, tap));
+              }
+              LateSalePricing late =
+                  new LateSalePricing(placement.basket(), charged, prepared.quote());
+              return withAllRates(call, placement, late)
+                  .thenApply(rated -> rated.quote(placement.atMillis()))
+                  .thenCompose(
+                      asCharged -> placeAsCharged(call, placement, seen, request, tap, asCharged));
+            });
   }
 
   private static CompletableFuture<LateSalePricing> withAllRates(

@@ -180,6 +180,11 @@ record OrderToPlace(
         new Recorded(sale, cashStepPence));
   }
 
+  /** The request's hash stays the same. */
+  OrderToPlace withoutVoucher() {
+    return with(customerId, isLoggedIn, request, basket.withVoucher(null), recorded);
+  }
+
   /** The same order from staff, but as one of this customer's own. */
   OrderToPlace belongingTo(String customer, boolean isByAccount) {
     return with(customer, isByAccount, request, basket, recorded);
@@ -287,7 +292,7 @@ record OrderToPlace(
         quote.serviceFeePence(),
         quote.tipPence(),
         quote.totalPence(),
-        voucher(prepared),
+        voucherOf(quote),
         recipient(quote),
         request.note(),
         prepared.voucherUse(),
@@ -335,8 +340,8 @@ record OrderToPlace(
   }
 
   /** An order names only a voucher that it uses. */
-  String voucher(OrderQuery.PreparedOrder prepared) {
-    return prepared.quote().breakdown().offers().stream()
+  static String voucherOf(Quote quote) {
+    return quote.breakdown().offers().stream()
         .filter(AppliedOffer::cameFromVoucher)
         .map(AppliedOffer::code)
         .findFirst()

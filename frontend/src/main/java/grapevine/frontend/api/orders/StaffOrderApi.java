@@ -65,7 +65,7 @@ record StaffOrderApi(
   private CompletableFuture<Reply> quoteByTelephone(ApiCallContext call) {
     QuoteRequest basket = OrderValidation.basket(call);
     return allowed(call, basket.restaurantId())
-        .thenCompose(ready -> ask(call, basket, Channel.TELEPHONE))
+        .thenCompose(ready -> askAsStaff(call, basket, Channel.TELEPHONE))
         .thenCompose(
             quote ->
                 ask(call, basket, Channel.ONLINE).thenApply(online -> Priced.of(quote, online)))
@@ -76,8 +76,23 @@ record StaffOrderApi(
     CounterOrderRequest request = call.body(CounterOrderRequest.class);
     QuoteRequest basket = request.order().toQuoteRequest();
     return allowed(call, basket.restaurantId())
-        .thenCompose(ready -> ask(call, basket, request.counter().channel()))
+        .thenCompose(ready -> askAsStaff(call, basket, request.counter().channel()))
         .thenApply(quote -> Reply.json(200, new Priced(quote, List.of())));
+  }
+
+  /** A voucher that staff cannot redeem takes nothing off the price, and the quote says why. */
+  private CompletableFuture<Quote> askAsStaff(
+      ApiCallContext call, QuoteRequest basket, Channel channel) {
+    return ask(call, basket, channel)
+        .thenCompose(
+            quote ->
+                StaffVoucherCheck.issue(call, basket.restaurantId(), channel, quote)
+                    .thenCompose(
+                        issue ->
+                            issue.isEmpty()
+                                ? CompletableFuture.completedFuture(quote)
+                                : ask(call, basket.withVoucher(null), channel)
+                                    .thenApply(plain -> plain.with(issue.get()))));
   }
 
   private CompletableFuture<Quote> ask(ApiCallContext call, QuoteRequest basket, Channel channel) {

@@ -37,10 +37,7 @@ class CourierPayApiTest {
   @BeforeEach
   void open() {
     payments = new OnlinePayments(frontEnd);
-    frontEnd.cluster().reportAllChanges();
-    frontEnd.setClock(Rfc3339.toMillis("2027-01-30T18:00:00Z"));
-    oak = new MarketplaceShop(frontEnd, false);
-    oak.takeOnlinePayments();
+    oak = MarketplaceShop.openInJanuary(frontEnd);
   }
 
   @Test

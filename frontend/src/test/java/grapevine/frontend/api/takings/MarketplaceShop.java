@@ -47,6 +47,15 @@ final class MarketplaceShop {
     shop.put("/terms", "{'minimumOrderPence':0,'bands':[{'minimumAmountPence':0,'feePence':249}]}");
   }
 
+  /** A shop with online payments on the evening of 30 January 2027. The site must have them on. */
+  static MarketplaceShop openInJanuary(RunningFrontEnd frontEnd) {
+    frontEnd.cluster().reportAllChanges();
+    frontEnd.setClock(Rfc3339.toMillis("2027-01-30T18:00:00Z"));
+    MarketplaceShop opened = new MarketplaceShop(frontEnd, false);
+    opened.takeOnlinePayments();
+    return opened;
+  }
+
   /** The site must have online payments switched on. */
   void takeOnlinePayments() {
     done(Person.withCredential(frontEnd).put(path() + "/stripe-account", "{'account':'acct_oak'}"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.OnlinePayments;
 import grapevine.frontend.fake.Person;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The operator takes 10 % and 0.20 for each order, and pays for its own vouchers. */
 @NullMarked
@@ -36,10 +38,7 @@ class VouchersAndRefundsInStatementsTest {
   @BeforeEach
   void open() {
     payments = new OnlinePayments(frontEnd);
-    frontEnd.cluster().reportAllChanges();
-    frontEnd.setClock(Rfc3339.toMillis("2027-01-30T18:00:00Z"));
-    oak = new MarketplaceShop(frontEnd, false);
-    oak.takeOnlinePayments();
+    oak = MarketplaceShop.openInJanuary(frontEnd);
     oak.shop.issueVoucher("SORRY", 2000, 9, 9);
     done(
         Person.withCredential(frontEnd)
@@ -61,8 +60,10 @@ class VouchersAndRefundsInStatementsTest {
     assertThat(shares("/vouchers/basisPence", "/balancePence")).containsExactly(0, 2 * 20);
   }
 
-  @Test
-  void staff_cannot_redeem_the_operators_voucher_in_any_way() {
+  @ParameterizedTest
+  @ValueSource(ints = {FeatureLevel.FLOOR, FeatureLevel.KNOWN})
+  void staff_cannot_redeem_the_operators_voucher_in_any_way(int level) {
+    frontEnd.cluster().hasLevel(level);
     String to =
         "'service':'COLLECTION','deliverTo':{'name':'Ann','line1':'1 North Road','phone':'07700 900123'}";
     List<HttpAnswer> entered =
@@ -74,6 +75,37 @@ class VouchersAndRefundsInStatementsTest {
         .map(it -> it.json().at("/issues/0/detail").asText())
         .allMatch(it -> it.contains("staff cannot redeem it"));
     assertThat(online.text("detail")).startsWith("You work at this restaurant");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {FeatureLevel.FLOOR, FeatureLevel.KNOWN})
+  void a_quote_for_staff_has_no_discount_from_the_operators_voucher(int level) {
+    frontEnd.cluster().hasLevel(level);
+    for (String channel : List.of("counter", "telephone")) {
+      String more = channel.equals("counter") ? "'paymentMethod':'CASH'" : "'service':'COLLECTION'";
+      JsonNode quote =
+          done(frontEnd.post(
+                  "/v1/" + channel + "-orders/quotes",
+                  order("SORRY", more).replace('\'', '"'),
+                  "Authorization",
+                  oak.shop.owner()))
+              .path("quote");
+
+      assertThat(quote.path("discountPence").asInt(-1)).isZero();
+      assertThat(quote.path("issues").findValuesAsText("code"))
+          .containsExactly("VOUCHER_NOT_APPLICABLE");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {FeatureLevel.FLOOR, FeatureLevel.KNOWN})
+  void the_restaurant_bears_the_operators_voucher_that_an_offline_device_has_taken(int level) {
+    frontEnd.cluster().hasLevel(level);
+
+    JsonNode sale = done(oak.sendLateSale("SORRY", PIE));
+
+    assertThat(sale.path("discountPence").asInt()).isEqualTo(PIE);
+    assertThat(shares("/vouchers/owedPence", "/orders")).containsExactly(0, 1);
   }
 
   @Test

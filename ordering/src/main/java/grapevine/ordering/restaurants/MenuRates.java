@@ -133,6 +133,21 @@ public record MenuRates(Vat vat, List<TaxedItem> offSale, Assigned assigned) {
     return items;
   }
 
+  /** The first days of those planned changes that change what is off sale, the earliest first. */
+  List<LocalDate> daysWhenOffSaleChanges() {
+    List<LocalDate> days = new ArrayList<>();
+    MenuRates before = this;
+    for (String day :
+        vat.changes().stream().map(Vat.Change::firstDay).distinct().sorted().toList()) {
+      MenuRates after = new MenuRates(before.vat.on(LocalDate.parse(day)), offSale, assigned);
+      if (!after.offSale.equals(before.offSale)) {
+        days.add(LocalDate.parse(day));
+      }
+      before = after;
+    }
+    return days;
+  }
+
   /** As {@link Vat#on}. */
   public MenuRates on(LocalDate day) {
     return new MenuRates(vat.on(day), offSale, assigned);

@@ -78,10 +78,7 @@ public final class RestaurantCaches {
     return searchEntries.get(
         restaurantId,
         committed,
-        () ->
-            reading
-                .read()
-                .map(run -> RestaurantSearchEntry.of(run.restaurant(), catalogue, lexicon())));
+        () -> reading.read().map(run -> RestaurantSearchEntry.of(run, catalogue, lexicon())));
   }
 
   /** The restaurants that have a profile, or will have one in a newer state. */

@@ -87,7 +87,9 @@ public record RestaurantQueryHandler(
     // By id, because a restaurant of the area or the catalogue can have a profile, too.
     Map<String, RestaurantSearchEntry> candidates = new HashMap<>();
     for (RestaurantSearchEntry searchEntry :
-        area.loaded().isPresent() ? real(area.loaded().get()) : standIns(find.postcode(), place)) {
+        area.loaded().isPresent()
+            ? real(area.loaded().get(), find.atMillis())
+            : standIns(find.postcode(), place)) {
       candidates.put(searchEntry.id(), searchEntry);
     }
     for (String id : kitchens.profiled(NearbyPostcodeGroup.of(find.postcode(), place.position()))) {
@@ -157,10 +159,11 @@ public record RestaurantQueryHandler(
         found.values().stream().limit(list.limit()).map(Postcode::new).toList());
   }
 
-  private List<RestaurantSearchEntry> real(AreaLoaded area) throws CommittedState.Outdated {
+  private List<RestaurantSearchEntry> real(AreaLoaded area, long atMillis)
+      throws CommittedState.Outdated {
     List<RestaurantSearchEntry> real = new ArrayList<>();
     for (String id : area.restaurantIds()) {
-      kitchens.card(id).filter(RestaurantSearchEntry::hasMenu).ifPresent(real::add);
+      kitchens.card(id).filter(card -> card.at(atMillis).hasMenu()).ifPresent(real::add);
     }
     return real;
   }

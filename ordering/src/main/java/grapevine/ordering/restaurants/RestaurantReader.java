@@ -14,6 +14,7 @@ import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.LastWriteRegisters;
 import grapevine.ordering.state.RowIndex;
 import grapevine.ordering.text.WordIdDictionary;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +59,15 @@ public final class RestaurantReader {
       MenuRates rates = waitingRates.get().on(Vat.dayAt(millis, restaurant.region().zone()));
       RestaurantConfiguration onSale = kitchen().withoutItems(rates.offSaleIn(kitchen()));
       return restaurant.runAs(onSale, restaurant.menu().demo(), restaurant.autoPause());
+    }
+
+    /** The times at which a change of the rates changes what is on sale, the earliest first. */
+    List<Long> saleChangesMillis() {
+      ZoneId zone = restaurant.region().zone();
+      return waitingRates.stream()
+          .flatMap(rates -> rates.daysWhenOffSaleChanges().stream())
+          .map(day -> day.atStartOfDay(zone).toInstant().toEpochMilli())
+          .toList();
     }
 
     public RestaurantConfiguration kitchen() {
@@ -127,7 +137,7 @@ public final class RestaurantReader {
 
   /** The card of a restaurant that was made up for a postcode. */
   public RestaurantSearchEntry card(ConfiguredRestaurant placed) {
-    return RestaurantSearchEntry.of(placed.restaurant(), catalogue, new WordIdDictionary());
+    return RestaurantSearchEntry.of(placed, catalogue, new WordIdDictionary());
   }
 
   /**

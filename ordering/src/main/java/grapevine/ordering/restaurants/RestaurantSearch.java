@@ -51,7 +51,7 @@ public record RestaurantSearch(BuiltInCatalogue catalogue) {
       boolean isFound =
           delivers
               // It can have changed since it was shown, but the next page still starts after it.
-              && (wanted.matches(card) || cursor.isAfter(card.id()));
+              && (wanted.matches(card.at(query.atMillis())) || cursor.isAfter(card.id()));
       if (isFound) {
         inOrder.add(
             new Found(

@@ -16,9 +16,31 @@ import java.util.stream.Collectors;
  * @param kinds its cuisines, as {@link BuiltInCatalogue#soughtCuisine} names them
  * @param words its name and cuisines, and below them its menu's headings, and its dishes with their
  *     diets
+ * @param later what replaces this entry when dishes go on sale with their tax rates, the earliest
+ *     first. No update marks that moment, so a cached entry has to know it in advance
  */
 public record RestaurantSearchEntry(
-    Restaurant restaurant, boolean hasMenu, Set<String> kinds, IndexedWords words) {
+    Restaurant restaurant,
+    boolean hasMenu,
+    Set<String> kinds,
+    IndexedWords words,
+    List<Later> later) {
+  /** An entry, and the time from which it applies. */
+  public record Later(long fromMillis, RestaurantSearchEntry entry) {}
+
+  static RestaurantSearchEntry of(
+      RestaurantReader.ConfiguredRestaurant run,
+      BuiltInCatalogue catalogue,
+      WordIdDictionary lexicon) {
+    RestaurantSearchEntry first = of(run.restaurant(), catalogue, lexicon);
+    List<Later> later =
+        run.saleChangesMillis().stream()
+            .map(millis -> new Later(millis, of(run.restaurantAt(millis), catalogue, lexicon)))
+            .toList();
+    return new RestaurantSearchEntry(
+        first.restaurant, first.hasMenu, first.kinds, first.words, later);
+  }
+
   public static RestaurantSearchEntry of(
       Restaurant restaurant, BuiltInCatalogue catalogue, WordIdDictionary lexicon) {
     List<String> dishes = new ArrayList<>();
@@ -33,7 +55,8 @@ public record RestaurantSearchEntry(
         restaurant.cuisines().stream()
             .map(catalogue::soughtCuisine)
             .collect(Collectors.toUnmodifiableSet()),
-        IndexedWords.of(lexicon, heading, dishes));
+        IndexedWords.of(lexicon, heading, dishes),
+        List.of());
   }
 
   /** What vegans eat suits vegetarians, too. */
@@ -47,8 +70,19 @@ public record RestaurantSearchEntry(
     return restaurant.id();
   }
 
+  /** The entry with the dishes that are on sale at this time. */
+  RestaurantSearchEntry at(long millis) {
+    RestaurantSearchEntry found = this;
+    for (Later each : later) {
+      found = each.fromMillis <= millis ? each.entry : found;
+    }
+    return found;
+  }
+
   /** The same card with the words in another lexicon. */
   public RestaurantSearchEntry in(WordIdDictionary lexicon) {
-    return new RestaurantSearchEntry(restaurant, hasMenu, kinds, words.in(lexicon));
+    List<Later> translated =
+        later.stream().map(it -> new Later(it.fromMillis, it.entry.in(lexicon))).toList();
+    return new RestaurantSearchEntry(restaurant, hasMenu, kinds, words.in(lexicon), translated);
   }
 }

@@ -22,6 +22,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -189,6 +190,26 @@ class NewDishRatesTest {
   }
 
   @Test
+  void the_search_finds_a_dish_from_the_first_day_of_its_rate() {
+    frontEnd.cluster().raiseLevel();
+    shop.setClock("2027-01-20T12:00:00Z");
+    mixRates();
+    shop.addDish("Cakes", "Zwetschge", 300);
+    shop.addDish("Soups", "Zurek", 300);
+    setRates(
+        "{'of':'HEADING','which':'Cakes','percent':20,'firstDay':'2027-01-21'},"
+            + "{'of':'HEADING','which':'Soups','percent':20,'firstDay':'2027-01-23'}");
+    shop.setClock("2027-01-20T23:59:00Z");
+    assertThat(found("Ale", "Zwetschge", "Zurek")).containsExactly("Ale");
+
+    shop.setClock("2027-01-21T00:00:00Z");
+    assertThat(found("Ale", "Zwetschge", "Zurek")).containsExactly("Ale", "Zwetschge");
+
+    shop.setClock("2027-01-24T12:00:00Z");
+    assertThat(found("Ale", "Zwetschge", "Zurek")).containsExactly("Ale", "Zwetschge", "Zurek");
+  }
+
+  @Test
   void a_new_dish_needs_a_rate_although_the_first_rates_have_not_begun() {
     frontEnd.cluster().raiseLevel();
     shop.setClock("2027-01-20T12:00:00Z");
@@ -291,6 +312,17 @@ class NewDishRatesTest {
 
     assertThat(add("").text("code")).isEqualTo("UPGRADE_UNDER_WAY");
     assertThat(rates()).containsExactly("Pie 5", "Pasty 5", "Ale 20");
+  }
+
+  /** The dishes by which the search finds this shop. */
+  private List<String> found(String... dishes) {
+    return Stream.of(dishes)
+        .filter(
+            dish ->
+                done(frontEnd.get("/v1/restaurants?postcode=DH13LE&q=" + dish))
+                    .findValuesAsText("id")
+                    .contains(shop.id()))
+        .toList();
   }
 
   private String groupWithTaxedCola() {

@@ -57,6 +57,11 @@ final class RatesOfEdit {
         .thenApply(rates -> new RatesOfEdit(call, rates, kitchen, kitchen.after(edit), stated));
   }
 
+  /** Today's rates after the edit. */
+  MenuRates result() {
+    return result;
+  }
+
   /** The dishes and choices that are off sale after the edit, until somebody chooses a rate. */
   List<String> namesOffSale() {
     Set<TaxedItem> offSale = result.offSaleIn(after);
@@ -83,8 +88,25 @@ final class RatesOfEdit {
         "/taxesLike",
         "This request changes too many rates at once.");
     VatRequest.requireRoom(result.vat(), "/taxesLike");
-    return call.update(call.callIdOfStep("tax rates"), requestHash, update())
+    return requireNoUnseenRates()
+        .thenCompose(allowed -> call.update(call.callIdOfStep("tax rates"), requestHash, update()))
         .thenCompose(saved -> ApiCallContext.afterAWrite(edit.get()));
+  }
+
+  /**
+   * The previous release can only replace all settings. That would undo a change of the rates which
+   * a silent member has taken, or be undone by it, however long the silence lasts.
+   */
+  private CompletableFuture<Void> requireNoUnseenRates() {
+    if (call.level() >= FeatureLevel.ASSIGNED_RATES) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return call.isEverybodyHeard()
+        .thenCompose(
+            isHeard ->
+                isHeard
+                    ? CompletableFuture.completedFuture(null)
+                    : call.whenOn(FeatureLevel.ASSIGNED_RATES));
   }
 
   private Operation update() {

@@ -81,10 +81,7 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
                   new RestaurantEdit.AddDish(restaurantId, itemId, details, now());
               return saveDish(call, body, kitchen, itemId, edit);
             })
-        .thenCompose(
-            kitchen ->
-                ApiCallContext.afterAWrite(
-                    ShownDish.read(call, kitchen, requireDish(kitchen, itemId))))
+        .thenApply(saved -> saved.shown(itemId))
         .thenApply(
             dish -> Reply.json(201, dish).with("Location", call.request().path() + "/" + itemId));
   }
@@ -100,12 +97,19 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
               RestaurantEdit edit =
                   new RestaurantEdit.EditDish(kitchen.restaurantId(), dish.id(), details, now());
               return saveDish(call, body, kitchen, dish.id(), edit)
-                  .thenCompose(after -> renameInDeals(call, body, dish, after));
+                  .thenCompose(saved -> renameInDeals(call, body, dish, saved));
             })
         .thenApply(dish -> Reply.json(200, dish));
   }
 
-  private static CompletableFuture<RestaurantConfiguration> saveDish(
+  /** The restaurant after an edit of its menu, and the rates that went with the edit. */
+  private record SavedMenu(RestaurantConfiguration kitchen, MenuRates rates) {
+    ShownDish shown(String itemId) {
+      return ShownDish.of(requireDish(kitchen, itemId), kitchen, rates);
+    }
+  }
+
+  private static CompletableFuture<SavedMenu> saveDish(
       ApiCallContext call,
       DishRequest body,
       RestaurantConfiguration kitchen,
@@ -114,7 +118,7 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
     return makeWithRates(call, body, kitchen, edit, body.statedRates(itemId));
   }
 
-  private static CompletableFuture<RestaurantConfiguration> makeWithRates(
+  private static CompletableFuture<SavedMenu> makeWithRates(
       ApiCallContext call,
       Object body,
       RestaurantConfiguration kitchen,
@@ -123,7 +127,10 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
     MenuSize.check(kitchen, edit);
     return RatesOfEdit.of(call, kitchen, edit, stated)
         .thenCompose(
-            rates -> rates.saveBefore(call.requestHash(body), () -> make(call, body, edit)));
+            rates ->
+                rates
+                    .saveBefore(call.requestHash(body), () -> make(call, body, edit))
+                    .thenApply(after -> new SavedMenu(after, rates.result())));
   }
 
   private static CompletableFuture<Reply> getDish(ApiCallContext call) {
@@ -134,14 +141,13 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
 
   /** Returns the edited dish. */
   private CompletableFuture<ShownDish> renameInDeals(
-      ApiCallContext call,
-      DishRequest body,
-      StaffDishView before,
-      RestaurantConfiguration kitchen) {
-    StaffDishView after = requireDish(kitchen, before.id());
+      ApiCallContext call, DishRequest body, StaffDishView before, SavedMenu saved) {
+    StaffDishView after = requireDish(saved.kitchen, before.id());
     return sendInTurn(
-            call, call.requestHash(body), new DishRenaming(before, after).edits(kitchen, now()))
-        .thenCompose(last -> ApiCallContext.afterAWrite(ShownDish.read(call, kitchen, after)));
+            call,
+            call.requestHash(body),
+            new DishRenaming(before, after).edits(saved.kitchen, now()))
+        .thenApply(last -> saved.shown(before.id()));
   }
 
   /**
@@ -257,7 +263,8 @@ record RestaurantSettingsApi(ClusterEndpointWrapper calls) {
             kitchen -> {
               RestaurantEdit edit = plan.of(body, kitchen);
               if (edit instanceof RestaurantEdit.SetOptionGroup) {
-                return makeWithRates(call, body, kitchen, edit, List.of());
+                return makeWithRates(call, body, kitchen, edit, List.of())
+                    .thenApply(SavedMenu::kitchen);
               }
               MenuSize.check(kitchen, edit);
               return make(call, body, edit);

@@ -26,8 +26,11 @@ record ShownDish(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> choicesNeedingTaxRate) {
   static CompletableFuture<ShownDish> read(
       ApiCallContext call, RestaurantConfiguration kitchen, StaffDishView dish) {
-    return VatApi.rates(call, kitchen.restaurantId())
-        .thenApply(rates -> of(dish, kitchen, rates.offSaleIn(kitchen)));
+    return VatApi.rates(call, kitchen.restaurantId()).thenApply(rates -> of(dish, kitchen, rates));
+  }
+
+  static ShownDish of(StaffDishView dish, RestaurantConfiguration kitchen, MenuRates rates) {
+    return of(dish, kitchen, rates.offSaleIn(kitchen));
   }
 
   static List<ShownDish> all(RestaurantConfiguration kitchen, MenuRates rates) {

@@ -314,6 +314,17 @@ class NewDishRatesTest {
     assertThat(rates()).containsExactly("Pie 5", "Pasty 5", "Ale 20");
   }
 
+  @Test
+  void on_the_waiting_day_no_dish_rewrites_the_rates_while_a_member_is_silent() {
+    frontEnd.cluster().isOnWaitingDay(Duration.ofHours(5));
+    mixRates();
+    frontEnd.cluster().silence("rm3");
+
+    assertThat(add(",'taxPercent':5").text("code")).isEqualTo("UPGRADE_UNDER_WAY");
+    shop.put("/menu/items/" + pie, "{'pricePence':650}");
+    assertThat(rates()).containsExactly("Pie 5", "Ale 20");
+  }
+
   /** The dishes by which the search finds this shop. */
   private List<String> found(String... dishes) {
     return Stream.of(dishes)

@@ -8,6 +8,7 @@ import grapevine.ordering.marketplace.CourierFee;
 import grapevine.ordering.marketplace.CourierPay;
 import grapevine.ordering.marketplace.DeliveryEarning;
 import grapevine.ordering.marketplace.PayPromise;
+import grapevine.ordering.orders.OrderStorageSchema.ClaimFact;
 import grapevine.ordering.state.LamportOrdered;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +45,7 @@ public record CourierEarnings(OrderAccount order) {
    * courier cannot have taken the food, or if their pick-up has arrived in time.
    */
   public Optional<Long> latePickUpUntilMillis(String courier) {
-    return promiseTo(courier)
+    return ClaimFact.promiseTo(courier, order.promises())
         .filter(
             it -> it.latePickUpBarred() == null && !hasPickedUp(it) && wasReadyForPublicCourier())
         .flatMap(
@@ -71,7 +72,7 @@ public record CourierEarnings(OrderAccount order) {
     Optional<PayPromise> promise =
         driver == null
             ? offerTo("")
-            : promiseTo(driver.id())
+            : ClaimFact.promiseTo(driver.id(), order.promises())
                 .filter(it -> Boolean.TRUE.equals(driver.isPublic()))
                 .filter(it -> !order.status().isFinal() || isEarned(it));
     return promise.map(it -> earningOf(it).pay()).orElse(null);
@@ -112,10 +113,6 @@ public record CourierEarnings(OrderAccount order) {
       }
     }
     return false;
-  }
-
-  private Optional<PayPromise> promiseTo(String courier) {
-    return order.promises().stream().filter(it -> it.courier().equals(courier)).findFirst();
   }
 
   private boolean isEarned(PayPromise promise) {

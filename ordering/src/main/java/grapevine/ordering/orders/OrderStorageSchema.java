@@ -108,6 +108,11 @@ public final class OrderStorageSchema {
     }
 
     public Optional<PayPromise> promiseTo(String courierId) {
+      return promiseTo(courierId, promises);
+    }
+
+    /** The same for an order that has only the promises of its claim. */
+    static Optional<PayPromise> promiseTo(String courierId, List<PayPromise> promises) {
       return promises.stream().filter(it -> it.courier().equals(courierId)).findFirst();
     }
 

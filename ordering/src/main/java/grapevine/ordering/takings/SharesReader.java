@@ -42,6 +42,7 @@ record SharesReader(
     Shares shares =
         new OrderShares(ledger, agreed, oldCourier != null, hasOperatorsVoucher(order.placed()))
             .sum(millis -> from <= millis && millis < end);
+    CourierEarnings couriers = new CourierEarnings(order);
     List<DeliveryEarning> earnings = List.of();
     if (oldCourier != null) {
       earnings =
@@ -57,13 +58,14 @@ record SharesReader(
                   0,
                   null));
     } else if (isDayOfSale) {
-      earnings = new CourierEarnings(order).earned();
+      earnings = couriers.earned();
       for (DeliveryEarning earning : earnings) {
         shares = shares.plus(Shares.of(earning));
       }
     }
     String id = order.placed().orderId();
-    boolean isLate = isDayOfSale && (recordedLate.contains(id) || hasChangedAfterMonth(ledger));
+    boolean isLate =
+        isDayOfSale && (recordedLate.contains(id) || hasChangedAfterMonth(ledger, couriers));
     // A sale that was cancelled after its month adds nothing, but the statement must say so.
     if (!shares.hasAmounts() && (!isLate || ledger.booked().isEmpty())) {
       return Optional.empty();
@@ -97,10 +99,10 @@ record SharesReader(
   /**
    * A hand-over, an amendment and most cancellations count on the order's day, whenever they are.
    */
-  private boolean hasChangedAfterMonth(OrderLedger ledger) {
+  private boolean hasChangedAfterMonth(OrderLedger ledger, CourierEarnings couriers) {
     long endMillis = day.endOfMonthMillis();
     return ledger.order().handOvers().atMillis() >= endMillis
-        || new CourierEarnings(ledger.order()).hasChangedSince(endMillis)
+        || couriers.hasChangedSince(endMillis)
         || ledger.booked().stream()
             .map(entry -> entry.cause().happenedMillis())
             .anyMatch(millis -> millis != null && millis >= endMillis);

@@ -11770,17 +11770,18 @@ components:
           description: The part that is owed because of a correction. It has to be refunded before any line or tip}
         refundableDeliveryPence: {type: integer, minimum: 1, description: What can still be refunded of the delivery fee. Absent if nothing can}
         refundableTipPence: {type: integer, minimum: 1, description: What can still be refunded of the tip. Absent if nothing can}
-        refundableLines:
-          type: array
-          items:
-            type: object
-            additionalProperties: false
-            required: [line, quantity, pence]
-            properties:
-              line: {type: integer, minimum: 0}
-              quantity: {type: integer, minimum: 1}
-              pence: {$ref: '#/components/schemas/Pence',
-                description: 'For the whole quantity, less its share of the discount and of earlier refunds by amount'}
+        refundableLines: {type: array, items: {$ref: '#/components/schemas/RefundableLine'}}
+        freeLines: {type: array, items: {$ref: '#/components/schemas/RefundableLine'},
+          description: 'The dishes that discounts have paid in full, and that no refund has named. Absent if there are none'}
+    RefundableLine:
+      type: object
+      additionalProperties: false
+      required: [line, quantity, pence]
+      properties:
+        line: {type: integer, minimum: 0}
+        quantity: {type: integer, minimum: 1}
+        pence: {$ref: '#/components/schemas/Pence',
+          description: 'For the whole quantity, less its share of the discount and of earlier refunds by amount'}
     CreditNote:
       type: object
       additionalProperties: false
@@ -11835,7 +11836,9 @@ components:
         lines:
           type: [array, 'null']
           maxItems: 50
-          description: The dishes to refund instead of an amount, at the prices in `refundableLines` of `listCreditNotes`
+          description: >-
+            The dishes to refund instead of an amount, at the prices in `refundableLines` of `listCreditNotes`. Those in `freeLines` need another part
+            or `pence` beside them. Once all dishes are refunded, the customer gets their voucher or reward back
           items:
             type: object
             additionalProperties: false

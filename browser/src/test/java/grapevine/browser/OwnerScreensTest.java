@@ -257,6 +257,24 @@ class OwnerScreensTest {
         .containsExactly("An item was missing.");
   }
 
+  @Test
+  void the_full_remaining_amount_also_refunds_a_dish_that_a_voucher_has_paid_for() {
+    String sale = shop.sellForVoucher("Tiramisu");
+    logIn("de");
+    show("ledger");
+    browser.click(Workers.press(sale, "start-refund"));
+    browser.find("[data-refund-line='0']");
+
+    browser.click("[data-do=refund-all]");
+    browser.find("[data-refund=quote] strong");
+    assertThat(browser.property("[data-refund-line='0']", "value")).isEqualTo("1");
+    browser.click("//button[.='Ein Artikel hat gefehlt.']", "[data-do=send-refund]");
+
+    browser.awaitText(".refunds", "Ein Artikel hat gefehlt.");
+    JsonNode notes = shop.send("GET", "/v1/orders/" + sale + "/credit-notes", "");
+    assertThat(notes.at("/items/0/lines/0/name").asText()).isEqualTo("Tiramisu");
+  }
+
   private static List<JsonNode> loggedAbout(String order) {
     return shop.at("GET", "/takings", "")
         .at("/ledger/till/items")

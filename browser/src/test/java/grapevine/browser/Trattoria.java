@@ -62,6 +62,14 @@ final class Trattoria extends OpenShop {
         .asText();
   }
 
+  /** A new voucher pays for all of the dish, and the customer gives a tip. Returns the order's id. */
+  String sellForVoucher(String dish) {
+    at("POST", "/vouchers", "{'code':'TREAT','discountPence':5000,'limit':1}");
+    String sale =
+        "{'restaurantId':'%s','paymentMethod':'CASH','handedOver':true,'voucher':'TREAT','tipPence':100,'lines':%s}";
+    return send("POST", "/v1/counter-orders", sale.formatted(id, lines(dish))).path("id").asText();
+  }
+
   /** Sam delivers an online order and takes cash for it. Returns the order's id. */
   String deliverTo(String name, String... dishes) {
     String basket =

@@ -50,17 +50,24 @@ const outlook = (quote, {pence = quote.pence}) => [h('strong', {}, t('The custom
   pence !== quote.pence && `${t('Cash is rounded to the smallest coin.')} `,
   isByHand(quote) ? t('Grapevine only records what goes back in person: the restaurant must refund the customer directly.') : t('This cannot be undone.')];
 
-/** @param {(afterMillis?: number) => void} changed */
-function itemChoice(changed) {
+/**
+ * A dish that was free adds nothing to a refund, so it can be chosen together with an amount too.
+ *
+ * @param {(afterMillis?: number) => void} changed
+ * @param {() => void} freeChanged
+ */
+function itemChoice(changed, freeChanged) {
   const element = h('fieldset', {hidden: true});
-  /** @type {{line: number | null, input: HTMLSelectElement}[]} */
+  /** @type {{line: number | null, isFree: boolean, input: HTMLSelectElement}[]} */
   let rows = [];
   let offered = '';
-  const picked = () => rows.map(({line, input}) => ({line, quantity: Number(input.value)})).filter(each => each.quantity > 0);
+  const picked = (some = rows) => some.map(({line, input}) => ({line, quantity: Number(input.value)})).filter(each => each.quantity > 0);
   /** @type {ReturnType<typeof field> | null} */
   let tip = null;
   const tipPence = () => (tip && penceOf(tip)) || 0;
-  const hasChoice = () => picked().length > 0 || tipPence() > 0;
+  const freeRows = () => rows.filter(({isFree}) => isFree);
+  const pricedRows = () => rows.filter(({isFree}) => !isFree);
+  const hasChoice = () => picked(pricedRows()).length > 0 || tipPence() > 0;
   /** @param {number} maxPence */
   const tipField = maxPence => {
     const made = field([t('Tip'), h('span', {class: 'soft'}, ' · ', money(maxPence))],
@@ -70,14 +77,22 @@ function itemChoice(changed) {
   };
   return {
     element,
-    clear() {
-      rows.forEach(({input}) => (input.value = '0'));
+    /** The fields that a request with an amount has for the free dishes. */
+    chosenFree: () => picked(freeRows()).length > 0 ? {lines: picked(freeRows())} : {},
+    /** The whole amount takes the free dishes along with those that were paid for. If there are none of those, it has to name them. */
+    chooseForWholeOrder() {
+      if (pricedRows().every(({line}) => line === null)) {
+        freeRows().forEach(({input}) => (input.selectedIndex = input.length - 1));
+      }
+    },
+    clear({keepsFree = false} = {}) {
+      (keepsFree ? pricedRows() : rows).forEach(({input}) => (input.value = '0'));
       if (tip) {
         tip.input.value = '';
         tip.input.setCustomValidity('');
       }
     },
-    /** The fields of a request; null if nothing is chosen. */
+    /** The fields of a request; null if nothing that has a price is chosen. */
     chosen: () => !hasChoice() ? null
       : {lines: picked().filter(({line}) => line !== null), ...(picked().some(({line}) => line === null) && {deliveryFee: true}), ...(tipPence() > 0 && {tipPence: tipPence()})},
     /** @type {(items: Item[], leftTipPence: number) => void} */
@@ -91,12 +106,14 @@ function itemChoice(changed) {
         const counts = Array.from({length: quantity + 1}, (_, count) => [String(count), count]);
         const amount = money(pence);
         return select([dishName(dish), dish.choices.length > 0 && ` (${dish.choices.map(typed).join(', ')})`,
-          h('span', {class: 'soft'}, ' · ', quantity > 1 ? t('{{amount}} for {{quantity}}', {amount, quantity}) : amount)], counts, '0', () => changed(), {'data-refund-line': line ?? 'delivery'});
+          h('span', {class: 'soft'}, ' · ', quantity > 1 ? t('{{amount}} for {{quantity}}', {amount, quantity}) : amount)], counts, '0', () => pence === 0 ? freeChanged() : changed(), {'data-refund-line': line ?? 'delivery'});
       });
-      rows = items.map(({line}, index) => ({line, input: choices[index].input}));
+      rows = items.map(({line, pence}, index) => ({line, isFree: pence === 0, input: choices[index].input}));
       tip = leftTipPence > 0 ? tipField(leftTipPence) : null;
       tip?.classList.add('refund-tip');
-      fill(element, h('legend', {}, t('Items to refund (optional)')), h('div', {class: 'refund-lines'}, choices, tip)).hidden = items.length === 0 && !tip;
+      const aboutFree = freeRows().length > 0
+        && h('p', {class: 'hint'}, t('Refund a free dish together with an amount or another item. Once all dishes are refunded, the customer gets their voucher or reward back.'));
+      fill(element, h('legend', {}, t('Items to refund (optional)')), h('div', {class: 'refund-lines'}, choices, tip), aboutFree).hidden = items.length === 0 && !tip;
       hadChoice && changed();
     },
   };
@@ -192,7 +209,7 @@ export class RefundForm {
   #amount = field(withSymbol(t('Refund amount')), {'data-refund': 'amount', ...amountInput(undefined, {minPence: 1})},
     t('A refund by amount first returns any overpayment, and the rest is taken off dishes, fees and tip in proportion.'));
   #why = reasonChoice();
-  #items = itemChoice(afterMillis => this.#choose(0, afterMillis));
+  #items = itemChoice(afterMillis => this.#choose(0, afterMillis), () => this.#requote());
   #method = methodChoice(() => this.#requote());
   #difference = this.#shortcut('refund-difference', 'overpaidPence');
   #all = this.#shortcut('refund-all', 'refundablePence');
@@ -240,7 +257,7 @@ export class RefundForm {
       }
     });
     this.#amount.input.addEventListener('input', () => {
-      this.#items.clear();
+      this.#items.clear({keepsFree: true});
       this.#amount.say('');
       this.#requote(TYPING_MILLIS);
     });
@@ -290,6 +307,7 @@ export class RefundForm {
   #shortcut(name, sum) {
     return button('', () => {
       this.#items.clear();
+      sum === 'refundablePence' && this.#items.chooseForWholeOrder();
       this.#choose(this.#balance?.[sum] ?? 0);
     }, {class: 'quiet', 'data-do': name});
   }
@@ -315,7 +333,7 @@ export class RefundForm {
   /** What is to be refunded, and how; null if that is not clear yet. */
   #what() {
     const pence = penceOf(this.#amount);
-    const what = this.#items.chosen() ?? (pence && !this.#isTooMuch() ? {pence} : null);
+    const what = this.#items.chosen() ?? (pence && !this.#isTooMuch() ? {pence, ...this.#items.chosenFree()} : null);
     return what && {...what, method: this.#method.chosen()};
   }
 

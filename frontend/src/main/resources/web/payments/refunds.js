@@ -101,7 +101,8 @@ export function refundPanel(orderId, changed) {
         fill(place, notes?.items.filter(note => isNoteFor(note, place.dataset.refundId)).map(creditNoteLink)));
       // While the customer has overpaid, a refund repays that first, so it cannot be for items.
       const fee = notes?.refundableDeliveryPence ? [{line: null, quantity: 1, pence: notes.refundableDeliveryPence, dish: {name: t('Delivery_fee'), choices: []}}] : [];
-      form.offer(notes?.overpaidPence === 0 ? [...notes.refundableLines.map(each => ({...each, dish: now.lines[each.line]})), ...fee] : [],
+      const dishes = [...notes?.refundableLines ?? [], ...notes?.freeLines ?? []].sort((a, b) => a.line - b.line);
+      form.offer(notes?.overpaidPence === 0 ? [...dishes.map(each => ({...each, dish: now.lines[each.line]})), ...fee] : [],
         notes?.overpaidPence === 0 && isAvailable('tipRefunds') ? notes.refundableTipPence : 0);
     }
   };

@@ -150,7 +150,10 @@ public record CorrectionRules(
     Balance balance = order.balance();
     List<RefundedLine> lines = request.parts();
     long tipPence = request.namedTipPence();
-    if (lines != null && ((lines.isEmpty() && tipPence == 0) || request.pence() != null)) {
+    boolean isByAmount = lines == null || request.pence() != null;
+    // Free dishes add nothing to a refund, so they can go with an amount.
+    boolean namesPrice = lines != null && (tipPence > 0 || !lines.stream().allMatch(left::isFree));
+    if ((lines != null && lines.isEmpty() && tipPence == 0) || (isByAmount && namesPrice)) {
       return refused(
           CommandRefusal.invalid(
               "/lines", "Give either pence, or at least one line, the delivery fee or the tip."));
@@ -162,7 +165,7 @@ public record CorrectionRules(
         new RefundAllocation(
             balance.ways(),
             request.method() == null ? null : PaymentPart.wayOf(request.method()),
-            lines == null ? CashRounding.to(null) : order.cashRounding());
+            isByAmount ? CashRounding.to(null) : order.cashRounding());
     long mostPence = Math.min(balance.refundablePence(), allocation.availablePence());
     long pence = Objects.requireNonNullElse(request.pence(), mostPence);
     long latePence = Math.min(pence, balance.overpaidPence());
@@ -172,13 +175,15 @@ public record CorrectionRules(
       if (refusal.isPresent()) {
         return refused(refusal.get());
       }
-      pence = priceOf(lines.stream(), left) + tipPence;
-      latePence =
-          priceOf(lines.stream().filter(it -> it.line() >= order.placedLineCount()), left)
-              + tipFromDoorPence(tipPence, left);
+      if (!isByAmount) {
+        pence = priceOf(lines.stream(), left) + tipPence;
+        latePence =
+            priceOf(lines.stream().filter(it -> it.line() >= order.placedLineCount()), left)
+                + tipFromDoorPence(tipPence, left);
+      }
       byLine = lines.isEmpty() ? null : new RefundOrder.ByLine(lines, left.journalItems());
     }
-    allocation.take(latePence, pence - latePence, lines == null ? 0 : roundingPence);
+    allocation.take(latePence, pence - latePence, isByAmount ? 0 : roundingPence);
     if (mostPence == 0) {
       return refused(
           CommandRefusal.invalid("/method", "Only an online payment can go back through Stripe."));
@@ -187,7 +192,7 @@ public record CorrectionRules(
       return refused(tooLarge(mostPence));
     }
     // The form sends an amount for the whole rest and for the overpayment too.
-    boolean isNamed = lines == null && pence != mostPence && pence != balance.overpaidPence();
+    boolean isNamed = isByAmount && pence != mostPence && pence != balance.overpaidPence();
     List<Transfer> transfers =
         isNamed ? allocation.transfers() : order.cashRounding().inCoins(allocation.transfers());
     if (allocation.pence() == 0) {

@@ -55,7 +55,8 @@ record OrderBalance(OrderAccount order, PostingRules rules) {
         lines,
         order.journal().items().size(),
         feePence > 0 ? feePence : null,
-        tipPence > 0 ? tipPence : null);
+        tipPence > 0 ? tipPence : null,
+        balance.refundablePence() > 0 ? new RefundedDishes(order).freeLinesLeft() : List.of());
   }
 
   /** After a surprise, what a bank has taken back counts towards the debt. */

@@ -27,7 +27,7 @@ public record VoucherCheck(long fingerprint, boolean areUsed) {
       return byStatus(order.rightlyReserved());
     }
     boolean isSold = !order.status().isLost() || account.standsAlthoughCancelled();
-    return new VoucherCheck(fingerprint, isSold && !new RefundedDishes(account).returnUses());
+    return new VoucherCheck(fingerprint, isSold && !new RefundedDishes(account).areAll());
   }
 
   boolean isOutdated(OrderProgress order) {

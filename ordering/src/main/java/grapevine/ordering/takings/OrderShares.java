@@ -1,6 +1,7 @@
 package grapevine.ordering.takings;
 
 import grapevine.ordering.TaxAmount;
+import grapevine.ordering.books.Credit;
 import grapevine.ordering.books.Entry;
 import grapevine.ordering.books.EntryKind;
 import grapevine.ordering.books.ReportedPaymentMethod;
@@ -12,11 +13,13 @@ import grapevine.ordering.offers.AppliedOffer;
 import grapevine.ordering.orders.OrderAccount;
 import grapevine.ordering.orders.OrderContents;
 import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.RefundedDishes;
 import grapevine.ordering.payments.Refund;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies a marketplace's terms to one order's account. The shares are computed anew after each
@@ -64,6 +67,7 @@ final class OrderShares {
     List<Entry> entries = ledger.booked();
     OrderAccount order = ledger.order();
     int lastRemoval = lastRemoval(entries);
+    int freeFoodRefund = freeFoodRefund(entries);
     Shares before = Shares.ZERO;
     Shares sum = Shares.ZERO;
     for (int i = 0; i < entries.size(); i++) {
@@ -72,7 +76,7 @@ final class OrderShares {
       // Removing dishes can lower a voucher's discount.
       OrderContents contents =
           i < lastRemoval ? OrderContents.of(order.placed()) : order.contents();
-      Shares after = shares(contents);
+      Shares after = shares(contents, i >= freeFoodRefund);
       if (isInPeriod.test(ledger.millisOf(entry))) {
         sum = sum.plus(after.minus(before));
       }
@@ -127,13 +131,15 @@ final class OrderShares {
     }
   }
 
-  private Shares shares(OrderContents contents) {
+  private Shares shares(OrderContents contents, boolean isFreeFoodRefunded) {
     long sharedFoodPence = kept.shared().foodPence();
     long sharedServiceFeePence = kept.shared().serviceFeePence();
-    boolean isFree = isFoodFree(contents);
+    boolean isFree = isFoodFree(contents) && !isFreeFoodRefunded;
     boolean isSold =
         sharedFoodPence + sharedServiceFeePence + deliveryFeePence + tipPence > 0
-            || (isFoodFree(ledger.order().contents()) && !ledger.order().status().isLost());
+            || (isFoodFree(ledger.order().contents())
+                && !isFreeFoodRefunded
+                && !ledger.order().status().isLost());
     // A customer whose dishes are all refunded can use the voucher again.
     boolean isVoucherUsed = hasOperatorsVoucher && isSold && (foodPence > 0 || isFree);
     // Whoever has offered free delivery pays for it, and not the courier.
@@ -171,6 +177,23 @@ final class OrderShares {
     }
     return AppliedOffer.totalPence(
         contents.offers().stream().filter(AppliedOffer::cameFromVoucher).toList());
+  }
+
+  /** The entry that has taken back the last of the free food. Beyond the last entry if none has. */
+  private int freeFoodRefund(List<Entry> entries) {
+    if (!isFoodFree(ledger.order().contents()) || !new RefundedDishes(ledger.order()).areAll()) {
+      return entries.size();
+    }
+    int last = entries.size() - 1;
+    while (last > lastRemoval(entries) && !namesDish(entries.get(last).credit())) {
+      last--;
+    }
+    return last;
+  }
+
+  private static boolean namesDish(@Nullable Credit credit) {
+    return credit != null
+        && credit.lines().stream().anyMatch(it -> it.line() != SaleParts.DELIVERY_FEE);
   }
 
   /** -1 if no dish was removed. */

@@ -104,6 +104,7 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
       long refundablePence,
       long overpaidPence,
       List<RefundableLine> refundableLines,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RefundableLine> freeLines,
       @JsonInclude(JsonInclude.Include.NON_NULL) Long refundableDeliveryPence,
       @JsonInclude(JsonInclude.Include.NON_NULL) Long refundableTipPence) {}
 
@@ -143,6 +144,7 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
                         found.refundable().pence(),
                         found.refundable().overpaidPence(),
                         found.refundable().lines(),
+                        found.refundable().freeLines(),
                         found.refundable().deliveryPence(),
                         found.refundable().tipPence())));
   }

@@ -266,6 +266,43 @@ class OfferApiTest {
   }
 
   @Test
+  void a_voucher_that_has_paid_for_all_dishes_comes_back_when_refunds_have_named_them() {
+    shop.issueVoucher("LUCKY", 1900, 1, 1);
+    ObjectNode basket = shop.basket(curry, naan).put("voucher", "LUCKY").put("tipPence", 100);
+    JsonNode order = orderAsQuoted("ann", basket);
+    complete(order);
+
+    refund(order, "'lines':[{'line':0,'quantity':1}],'tipPence':40");
+    assertThat(shop.order("ann", basket).refusal()).isEqualTo("409 VOUCHER_USED_UP");
+    String notes = "/v1/orders/" + order.path("id").asText() + "/credit-notes";
+    assertThat(done(frontEnd.get(notes, "Authorization", shop.owner())).path("freeLines"))
+        .hasToString(json("[{'line':1,'quantity':1,'pence':0}]"));
+
+    refund(order, "'lines':[{'line':1,'quantity':1}],'pence':60");
+    assertThat(offers(orderAsQuoted("ann", basket))).containsExactly("LUCKY");
+  }
+
+  @Test
+  void a_free_dish_is_refunded_only_with_some_money_and_only_it_goes_with_an_amount() {
+    createThirdCoffee();
+    complete(orderAsQuoted("ann", shop.basket(coffee)));
+    complete(orderAsQuoted("ann", shop.basket(coffee)));
+    JsonNode rewarded = orderAsQuoted("ann", shop.basket(coffee, naan));
+    complete(rewarded);
+    String path = "/v1/orders/" + rewarded.path("id").asText() + "/refunds";
+    String alone = "{'reason':'Cold','lines':[{'line':0,'quantity':1}]}";
+    String paidWithAmount = "{'reason':'Cold','lines':[{'line':1,'quantity':1}],'pence':10}";
+
+    assertThat(shop.post(path, json(alone), shop.owner()).json().toString())
+        .contains("paid nothing for these dishes");
+    assertThat(shop.post(path, json(paidWithAmount), shop.owner()).json().toString())
+        .contains("Give either pence");
+
+    refund(rewarded, "'lines':[{'line':0,'quantity':1},{'line':1,'quantity':1}]");
+    assertThat(offers(orderAsQuoted("ann", shop.basket(coffee)))).containsExactly("Third coffee");
+  }
+
+  @Test
   void a_reward_comes_back_with_the_whole_order_but_not_with_the_dish_beside_it() {
     createThirdCoffee();
     for (String customer : List.of("ann", "bob")) {
@@ -283,7 +320,7 @@ class OfferApiTest {
   }
 
   @Test
-  void a_reward_for_the_only_dish_comes_back_with_the_whole_amount_but_not_with_the_fee() {
+  void a_reward_for_the_only_dish_comes_back_only_if_the_refund_names_the_dish() {
     createThirdCoffee();
     shop.put("/terms", "{'minimumOrderPence':0,'bands':[{'minimumAmountPence':0,'feePence':300}]}");
     for (String customer : List.of("ann", "bob")) {
@@ -292,7 +329,8 @@ class OfferApiTest {
       JsonNode rewarded = orderAsQuoted(customer, shop.basket(coffee).put("service", "DELIVERY"));
       String id = rewarded.path("id").asText();
       shop.work(id, "accept", "prepare", "ready", "hand-over", "pick-up", "deliver");
-      refund(rewarded, customer.equals("ann") ? "'pence':350" : "'deliveryFee':true");
+      String dish = customer.equals("ann") ? ",'lines':[{'line':0,'quantity':1}]" : "";
+      refund(rewarded, "'pence':350" + dish);
     }
 
     assertThat(offers(orderAsQuoted("ann", shop.basket(coffee)))).containsExactly("Third coffee");

@@ -126,6 +126,33 @@ class VouchersAndRefundsInStatementsTest {
   }
 
   @Test
+  void a_voucher_that_has_paid_all_the_food_leaves_with_the_refund_that_names_the_last_dish() {
+    String id =
+        delivered(
+            oak.shop
+                .basket(oak.pie, oak.salad)
+                .put("service", "DELIVERY")
+                .put("paymentMethod", "ONLINE")
+                .put("tipPence", 100)
+                .put("voucher", "SORRY"));
+    int foodPence = PIE + MarketplaceShop.SALAD;
+
+    refund(id, ",'lines':[{'line':0,'quantity':1}],'tipPence':100");
+    assertThat(shares("/vouchers/owedPence", "/orders")).containsExactly(-foodPence, 1);
+    int balance = shares("/balancePence").get(0);
+
+    frontEnd.setClock(Rfc3339.toMillis("2027-02-02T18:00:00Z"));
+    int restPence =
+        done(oak.owner().get("/v1/orders/" + id)).at("/balance/refundablePence").asInt();
+    refund(id, ",'lines':[{'line':1,'quantity':1}],'pence':" + restPence);
+
+    assertThat(shares("/balancePence")).containsExactly(balance);
+    JsonNode february = oak.statement("2027-02").path("shares");
+    assertThat(february.at("/vouchers/owedPence").asInt()).isEqualTo(foodPence);
+    assertThat(february.path("orders").asInt()).isEqualTo(-1);
+  }
+
+  @Test
   void a_voucher_that_the_customer_gets_back_leaves_the_statement() {
     oak.shop.issueVoucher("HELLO", 300, 1, 1);
     String id = delivered(basket("CASH").put("voucher", "HELLO"));

@@ -11881,7 +11881,7 @@ components:
         toCollectPence: {type: integer, minimum: 0}
         refundablePence: {type: integer, minimum: 0, description: As in `balance`}
         amendments: {type: integer, minimum: 0, description: 'How many amendments the order had. Concurrent ones can move each other''s lines. A removal or
-          a refund that names such a line needs the present number, or is refused with ORDER_CHANGED'}
+          a refund that names such a line needs the present number, or is refused with ORDER_CHANGED and the `pointer` /shown/amendments'}
     RefundQuote:
       type: object
       additionalProperties: false
@@ -14194,7 +14194,8 @@ components:
         detail: {type: string, minLength: 1, description: A human-readable explanation of what to do next}
         instance: {type: string, maxLength: 200, description: 'The path of the request'}
         retryable: {type: boolean, description: 'Whether the same request can succeed later'}
-        pointer: {type: string, description: 'JSON Pointer (RFC 6901) to the field that is not valid'}
+        pointer: {type: string, description: 'JSON Pointer (RFC 6901) to the field that is not valid. With ORDER_CHANGED, /shown/amendments
+          says that concurrent amendments have moved a line that the request names'}
         suggestion: {type: string, description: 'The postcode that was probably meant'}
         serverTime: {$ref: '#/components/schemas/Time', description: "With a wrong code from an app, the time by which the server has checked it"}
         tabletRemoved: {const: true, description: Present if the session is that of a tablet which a manager has removed}

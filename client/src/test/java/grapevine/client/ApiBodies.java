@@ -1,11 +1,10 @@
 package grapevine.client;
 
-import grapevine.ordering.orders.Shown;
-
 /** Sample answers in the format of the public API v1. */
 final class ApiBodies {
   static final String LINES_MOVED =
-      "{\"code\":\"ORDER_CHANGED\",\"detail\":\"" + Shown.LINES_MOVED + "\"}";
+      """
+      {"code":"ORDER_CHANGED","pointer":"/shown/amendments","detail":"Words for programmers."}""";
 
   static final String RESTAURANTS =
       """

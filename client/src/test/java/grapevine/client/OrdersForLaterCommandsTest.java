@@ -86,7 +86,7 @@ class OrdersForLaterCommandsTest extends ClientTestBase {
     client.becomeGuest();
     client.first.enqueue(json(409, ApiBodies.LINES_MOVED).build());
     assertThat(client.runFirst("shorten", "o-77", "3=0")).isEqualTo(5);
-    assertThat(client.err).contains("--amendments").doesNotContain("shown.amendments");
+    assertThat(client.err).contains("--amendments").doesNotContain("Words for programmers");
   }
 
   @Test

@@ -80,7 +80,8 @@ public final class ProblemText {
       List<SlotText.Slot> slots,
       Quote quote,
       String suggestion,
-      String reason) {
+      String reason,
+      String pointer) {
     static Details of(GrapevineException problem) {
       try {
         return JsonCodec.read(problem.json(), Details.class);
@@ -92,12 +93,10 @@ public final class ProblemText {
 
   private ProblemText() {}
 
-  /**
-   * The detail names the API's field in every language, and a user of the terminal needs other
-   * advice.
-   */
+  /** Whether concurrent amendments have moved a line that the request names. */
   public static boolean haveLinesMoved(GrapevineException problem) {
-    return problem.code().equals("ORDER_CHANGED") && problem.detail().contains("shown.amendments");
+    return problem.code().equals("ORDER_CHANGED")
+        && Details.of(problem).pointer().equals("/shown/amendments");
   }
 
   public static List<String> lines(Screen screen, GrapevineException problem) {

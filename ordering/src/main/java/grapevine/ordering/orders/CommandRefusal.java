@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Why a command for an order changes nothing. The front end turns it into a problem of API v1.
  *
- * @param pointer the field that is wrong; null if the order's state is the cause
+ * @param pointer the field that is wrong or missing; null if only the order's state is the cause
  * @param detail in English, which is its key in the catalogue. It can name {@code amount} and the
  *     values
  * @param amountPence null if the detail has no amount
@@ -42,7 +42,11 @@ public record CommandRefusal(
   }
 
   static CommandRefusal invalid(String pointer, String detail) {
-    return new CommandRefusal(Code.FIELD_INVALID, pointer, detail, Map.of(), null, null);
+    return of(Code.FIELD_INVALID, detail).at(pointer);
+  }
+
+  CommandRefusal at(String field) {
+    return new CommandRefusal(code, field, detail, values, amountPence, leftPence);
   }
 
   CommandRefusal withAmount(long pence) {

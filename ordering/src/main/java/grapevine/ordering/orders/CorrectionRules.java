@@ -102,7 +102,7 @@ public record CorrectionRules(
                 it ->
                     Shown.mayMeanAnotherDish(
                         refund.shown(), it.line(), order, firstAmbiguousLine))) {
-      return refused(CommandRefusal.of(CommandRefusal.Code.ORDER_CHANGED, Shown.LINES_MOVED));
+      return refused(Shown.LINES_MOVED);
     }
     if (order.test() != null && !isOnlineRefund(request)) {
       return refused(

@@ -19,9 +19,12 @@ public record Shown(
     @Nullable Long toCollectPence,
     @Nullable Long refundablePence,
     @Nullable Integer amendments) {
-  /** Why a request is refused if it {@link #mayMeanAnotherDish}. */
-  public static final String LINES_MOVED =
-      "Dishes were added on two devices at once, so the lines have moved, and nothing was done. Read the order again, and send the number of its amendments in shown.amendments.";
+  /** The refusal of a request that {@link #mayMeanAnotherDish}. Programs know it by its pointer. */
+  public static final CommandRefusal LINES_MOVED =
+      CommandRefusal.of(
+              CommandRefusal.Code.ORDER_CHANGED,
+              "Dishes were added on two devices at once, so the lines have moved, and nothing was done. Read the order again, and send the number of its amendments in shown.amendments.")
+          .at("/shown/amendments");
 
   static final Shown UNKNOWN = new Shown(null, null, null, null);
 

@@ -217,7 +217,7 @@ record OrderItemRemovalApi(ClusterEndpointWrapper calls, PinCheck pins) {
             : found.firstAmbiguousLine();
     if (body.lines.stream()
         .anyMatch(it -> Shown.mayMeanAnotherDish(body.shown, it.line(), order, first))) {
-      throw ProblemCode.ORDER_CHANGED.refused(Shown.LINES_MOVED);
+      throw OrderApi.refused(call, order, Shown.LINES_MOVED);
     }
   }
 

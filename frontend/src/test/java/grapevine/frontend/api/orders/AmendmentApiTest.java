@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.frontend.fake.DutchShop;
+import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Shop;
 import grapevine.ordering.orders.ActorRole;
@@ -171,8 +172,7 @@ class AmendmentApiTest {
     String removal = "{'lines':[{'line':%d,'quantity':0}]%s}";
 
     for (String shown : List.of("", ",'shown':{'amendments':1}")) {
-      assertThat(dutch.send(id, "shorten", removal.formatted(1, shown)).refusal())
-          .isEqualTo("409 ORDER_CHANGED");
+      assertLinesMoved(dutch.send(id, "shorten", removal.formatted(1, shown)));
     }
     done(dutch.send(id, "shorten", removal.formatted(0, "")));
     JsonNode lines =
@@ -219,8 +219,7 @@ class AmendmentApiTest {
     frontEnd.cluster().make(tiramisuFromTheOtherSide(id));
     String refund = "{'lines':[{'line':%d,'quantity':1}],'reason':'Flat'%s}";
 
-    assertThat(dutch.send(id, "refunds", refund.formatted(1, "")).refusal())
-        .isEqualTo("409 ORDER_CHANGED");
+    assertLinesMoved(dutch.send(id, "refunds", refund.formatted(1, "")));
     done(dutch.send(id, "refunds", refund.formatted(2, ",'shown':{'amendments':2}")));
 
     assertThat(dutch.read(id + "/credit-notes").at("/items/0/lines/0/name").asText())
@@ -318,5 +317,10 @@ class AmendmentApiTest {
         null,
         null,
         frontEnd.nowMillis());
+  }
+
+  private static void assertLinesMoved(HttpAnswer answer) {
+    assertThat(answer.refusal()).isEqualTo("409 ORDER_CHANGED");
+    assertThat(answer.text("pointer")).isEqualTo("/shown/amendments");
   }
 }

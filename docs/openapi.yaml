@@ -13318,7 +13318,8 @@ components:
         Most event types correspond to an entry in the order's `events`. `order.claimed` and `order.unclaimed`: a courier has claimed or released the
         delivery. `order.payment_released`: the card hold was released although the order continues; see `toCollectPence` and `unpaidPence`.
         `order.refund`: sent once for each entry of `payment.refunds`, including automatic refunds and those made in Stripe's dashboard.
-        `order.refund_failed`: a refund has failed or was cancelled at Stripe; `owedPence` says whether the restaurant owes the money.
+        `order.refund_failed`: a refund has failed, was cancelled at Stripe or was held back; `owedPence` says whether the restaurant owes the money.
+        An automatic refund that never reached Stripe can have this event without an `order.refund`.
       enum: [order.placed, order.accepted, order.expired, order.rejected, order.cancelled, order.preparing, order.ready, order.out_for_delivery,
         order.delivery_failed, order.completed, order.delayed, order.shortened, order.handed_over, order.taken_back, order.claimed, order.unclaimed,
         order.refund, order.refund_failed, order.payment_released, webhook.test, order.amended]

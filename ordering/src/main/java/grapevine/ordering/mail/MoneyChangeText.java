@@ -37,7 +37,16 @@ record MoneyChangeText(Notification notification, Order order, Translator transl
       }
       return parts;
     }
-    notification.refundsOf(order).forEach(refund -> parts.add(describe(refund)));
+    List<OrderPayment.Refunded> refunds = notification.refundsOf(order);
+    refunds.forEach(refund -> parts.add(describe(refund)));
+    // After a surprise, other refunds may have paid the debt, and a manager can still change it.
+    if (order.balance().owedPence() > 0
+        && refunds.stream().anyMatch(refund -> refund.state() == Refund.State.STOPPED)) {
+      parts.add(
+          translator.text(
+              "Ask the restaurant about the {{amount}} that it has not refunded.",
+              amount(order.balance().owedPence())));
+    }
     // A customer who has changed to paying at the door gets the online payment back, and still
     // pays.
     boolean isDueAtDoor = order.toCollectPence() > order.balance().collectedPence();
@@ -71,6 +80,10 @@ record MoneyChangeText(Notification notification, Order order, Translator transl
       return translator.text(
           "The restaurant owes you {{amount}}, because the refund of your online payment has failed. Ask the restaurant for the money.",
           sum);
+    }
+    if (refund.state() == Refund.State.STOPPED) {
+      return translator.text(
+          "The refund of {{amount}} did not go through, so it will not reach your account.", sum);
     }
     return refund.state() == Refund.State.BY_HAND
         ? translator.text("The restaurant gives you {{amount}} back itself.", sum)

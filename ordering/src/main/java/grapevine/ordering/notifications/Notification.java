@@ -52,15 +52,21 @@ public record Notification(
         Long.parseLong(parts[1]));
   }
 
-  /** The refunds that this notification is about, as far as they are still made, or still owed. */
+  /**
+   * The refunds that this notification is about, as far as they are still made, or still unpaid.
+   */
   public List<OrderPayment.Refunded> refundsOf(Order order) {
     String at = Rfc3339.ofMillis(atMillis);
     boolean isFailure = occasion == NotificationType.REFUND_FAILED;
     return Stream.ofNullable(order.payment())
         .flatMap(payment -> payment.refunds().stream())
-        .filter(refund -> refund.at().equals(at) && refund.state() != Refund.State.STOPPED)
-        .filter(refund -> (refund.state() == Refund.State.FAILED) == isFailure)
+        .filter(refund -> refund.at().equals(at) && isUnpaid(refund) == isFailure)
         .toList();
+  }
+
+  /** A refund that has failed or was cancelled in a surprise shows as STOPPED. */
+  private static boolean isUnpaid(OrderPayment.Refunded refund) {
+    return refund.state() == Refund.State.FAILED || refund.state() == Refund.State.STOPPED;
   }
 
   /** A kitchen or a courier is told when there is something to do, and a customer at once. */

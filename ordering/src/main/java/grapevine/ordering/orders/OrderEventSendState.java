@@ -115,11 +115,13 @@ public record OrderEventSendState(
     for (Refund refund : paymentRecord.refunds()) {
       boolean isHeldBack =
           refund.state() == Refund.State.CANCELLED && !paymentRecord.statement().has(refund);
-      if (isHeldBack && refund.hasNoOrderEvent()) {
+      // The mail about an order that has come to nothing names its refund as soon as it is decided.
+      boolean mayBePromised = status.isLost() && paymentRecord.isUnsettled();
+      if (isHeldBack && refund.hasNoOrderEvent() && !mayBePromised) {
         // Nobody has heard of it.
         continue;
       }
-      if (isMadeWithoutRow(refund)) {
+      if (!isHeldBack && isMadeWithoutRow(refund)) {
         events.add(WebhookEvent.of(EventType.REFUND, refund.id(), refund.atMillis()));
       }
       if (refund.state() == Refund.State.FAILED || refund.state() == Refund.State.CANCELLED) {

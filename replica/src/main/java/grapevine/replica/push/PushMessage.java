@@ -121,18 +121,15 @@ record PushMessage(String title, String body, String path, String tag, String ap
               translator.text(
                   "The new total is {{amount}}.", amount(order.totalPence(), translator)),
               reason);
-      case REFUNDED ->
-          sentences(
-              which,
-              translator.text(
-                  "After refunds, you have paid {{amount}}.",
-                  amount(order.balance().netPaidPence(), translator)));
+      case REFUNDED -> sentences(which, netPaid(order, translator));
       case REFUND_FAILED ->
           sentences(
               which,
-              translator.text(
-                  "The restaurant owes you {{amount}}.",
-                  amount(order.balance().owedPence(), translator)));
+              order.balance().owedPence() == 0
+                  ? netPaid(order, translator)
+                  : translator.text(
+                      "The restaurant owes you {{amount}}.",
+                      amount(order.balance().owedPence(), translator)));
       case NEW_ORDER ->
           sentences(forKitchen(order, nowMillis, translator), translator.text("Tap to open it."));
       case SURPRISE ->
@@ -145,6 +142,12 @@ record PushMessage(String title, String body, String path, String tag, String ap
               translator.text("No kitchen screen of {{restaurant}} is connected.", names),
               translator.text("Tap to open it."));
     };
+  }
+
+  private static String netPaid(Order order, Translator translator) {
+    return translator.text(
+        "After refunds, you have paid {{amount}}.",
+        amount(order.balance().netPaidPence(), translator));
   }
 
   private static String sentences(String... all) {

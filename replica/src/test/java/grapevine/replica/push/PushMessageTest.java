@@ -132,8 +132,8 @@ class PushMessageTest {
           DELAYED          | 19:45. Reden: 売切                 | 02:45. Reason: 売切
           SHORTENED        | totaal is € 0,00                  | The new total is ¥0.
           REFUNDED         | heb je € 0,00 betaald             | you have paid ¥0.
-          REFUND_FAILED    | Je krijgt nog € 0,00              | owes you ¥0.
-                    SURPRISE         | automatische terugbetalingen      | automatic refunds wait
+          REFUND_FAILED    | heb je € 0,00 betaald             | you have paid ¥0.
+          SURPRISE         | automatische terugbetalingen      | automatic refunds wait
           NEW_ORDER        | Bezorgen vanaf 寿司屋               | Delivery from 寿司屋
           OFFER            | bezorging beschikbaar             | From 寿司屋
           """)
@@ -149,6 +149,19 @@ class PushMessageTest {
     assertThat(shown(occasion, order, "JP", "en")).contains(inTokyo);
     assertThat(shown(occasion, order, "JP", Language.PSEUDO).replace(OrderNumber.of(ID), ""))
         .doesNotContainPattern("[a-zA-Z]");
+  }
+
+  @Test
+  void a_failed_refund_names_a_debt_only_if_there_is_one() {
+    ObjectNode json = Json.mapper().valueToTree(order("Roma"));
+    json.withObject("/balance").put("owedPence", 215);
+    Order owed = Json.readOwn(Json.bytes(json), Order.class);
+
+    assertThat(shown(NotificationType.REFUND_FAILED, owed, "NL", "nl"))
+        .contains("Je krijgt nog € 2,15");
+    assertThat(shown(NotificationType.REFUND_FAILED, owed, "JP", "en")).contains("owes you ¥215.");
+    assertThat(shown(NotificationType.REFUND_FAILED, order("Roma"), "JP", "en"))
+        .doesNotContain("owes");
   }
 
   private static String shown(NotificationType occasion, Order order, String country, String tag) {

@@ -289,6 +289,71 @@ class MoneyMailTest {
   }
 
   @Test
+  void a_refund_that_is_cancelled_after_its_mail_gets_another() {
+    String id = paidOnline();
+    refund(id, 215);
+
+    end(id, 0, Refund.State.CANCELLED);
+    payments.ask(id);
+
+    assertThat(sent())
+        .singleElement()
+        .asString()
+        .contains(
+            "The refund of £2.15 did not go through",
+            "Ask the restaurant about the £2.15 that it has not refunded.",
+            "After refunds, you have paid £20.35.");
+  }
+
+  @Test
+  void two_refunds_that_fail_together_are_both_mailed() {
+    String id = paidOnline();
+    refund(id, 215);
+    refund(id, 100);
+
+    end(id, 0, Refund.State.FAILED);
+    end(id, 1, Refund.State.FAILED);
+    payments.ask(id);
+
+    assertThat(sent())
+        .satisfiesExactlyInAnyOrder(
+            text -> assertThat(text).contains("refund of £2.15 did not go", "about the £3.15"),
+            text -> assertThat(text).contains("refund of £1.00 did not go", "about the £3.15"));
+  }
+
+  @Test
+  void nobody_is_sent_for_a_cancelled_refund_that_another_has_replaced() {
+    String id = paidOnline();
+    refund(id, 215);
+    frontEnd.skipMillis(1_000);
+
+    end(id, 0, Refund.State.CANCELLED);
+    payments.provider().refundAtProvider(payments.statement(id).checkoutId(), 215);
+    payments.ask(id);
+
+    assertThat(sent())
+        .satisfiesExactlyInAnyOrder(
+            text -> assertThat(text).contains("refund of £2.15 did not go through"),
+            text -> assertThat(text).contains("£2.15 goes back"))
+        .allSatisfy(
+            text -> assertThat(text).contains("have paid £18.20.").doesNotContain("Ask the"));
+  }
+
+  @Test
+  void the_refund_of_a_cancelled_order_that_stripe_refuses_in_a_surprise_is_mailed() {
+    String id = paidOnline();
+    refund(id, 215);
+    end(id, 0, Refund.State.FAILED);
+    payments.ask(id);
+    sent();
+    payments.provider().nextWrite(InMemoryPaymentProvider.Fault.REFUND_REFUSED);
+
+    assertThat(after(operator, id, "cancel", WRONG_HOUSE))
+        .anySatisfy(
+            text -> assertThat(text).contains("refund of £18.20 did not go", "about the £20.35"));
+  }
+
+  @Test
   void an_unconfirmed_address_hears_of_five_refunds_without_the_restaurants_words() {
     String id = paidOnline();
 
@@ -351,6 +416,12 @@ class MoneyMailTest {
     owner.work(id, "prepare", "ready");
     Person.account(frontEnd, "cat", Role.COURIER).work(id, "claim", "pick-up", "deliver");
     assertThat(sent()).isEmpty();
+  }
+
+  private void end(String id, int refund, Refund.State state) {
+    ProviderStatus atStripe = payments.statement(id);
+    String refundId = payments.book(id).refunds().get(refund).id();
+    payments.provider().endRefund(atStripe.checkoutId(), refundId, state);
   }
 
   private List<String> refund(String id, int pence) {

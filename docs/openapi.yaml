@@ -11505,7 +11505,7 @@ components:
               totals: {$ref: '#/components/schemas/LedgerAmounts', description: Has one payment for each method}
               cashInTillPence: {type: integer}
               cashedUpAt: {$ref: '#/components/schemas/Time'}
-              countedCashPence: {$ref: '#/components/schemas/Pence'}
+              countedCashPence: {type: integer, description: As in `CashUpRequest`}
         hours:
           type: array
           description: The hours of the day, in London, in which something was sold or taken back. Adjustments are left out
@@ -11755,7 +11755,8 @@ components:
       required: [day]
       properties:
         day: {type: string, format: date, description: Today or one of the 366 business days before it}
-        countedCashPence: {type: [integer, 'null'], minimum: 0, maximum: 100000000000, description: 'The cash in the till, without the float'}
+        countedCashPence: {type: [integer, 'null'], minimum: -100000000000, maximum: 100000000000,
+          description: 'The cash in the till, without the float. Negative if the till has less than its float'}
         expectedCashPence: {type: [integer, 'null'],
           description: 'The `ledger.cashInTillPence` that was shown. If that has changed, the day is not cashed up, and the answer is 409 `TILL_CHANGED`'}
     CreditNotes:

@@ -111,10 +111,19 @@ function read(typed) {
 /** The pence of a typed amount; null if it is none. */
 export const penceIn = typed => read(typed).pence ?? null;
 
+/** Like read(), but the amount can begin with a minus. */
+function readSigned(typed) {
+  const unsigned = plain(typed).replace(/^[-−–]/, '');
+  const amount = read(unsigned);
+  // Subtracting from 0 avoids a negative zero.
+  return amount.wrong || unsigned === plain(typed) ? amount : {pence: 0 - amount.pence};
+}
+
 /** The attributes of a field for money. Its form cannot be sent while it holds anything else, and says why. */
 export function amountInput(pence, {minPence = 0, maxPence = scaled(100_000)} = {}) {
+  const parse = minPence < 0 ? readSigned : read;
   const check = ({target}) => {
-    const typed = read(target.value);
+    const typed = parse(target.value);
     target.setCustomValidity(target.value === '' ? '' : typed.wrong ?? (typed.pence < minPence || typed.pence > maxPence
       ? t('Enter an amount from {{min}} to {{max}}.', {min: money(minPence), max: money(maxPence)}) : ''));
   };
@@ -122,10 +131,13 @@ export function amountInput(pence, {minPence = 0, maxPence = scaled(100_000)} = 
   const tidy = event => {
     check(event);
     if (event.target.value !== '' && event.target.validity.valid) {
-      event.target.value = written(penceIn(event.target.value));
+      event.target.value = written(parse(event.target.value).pence);
     }
   };
   return {inputmode: 'decimal', autocomplete: 'off', required: true, value: pence === undefined ? '' : written(pence), oninput: check, onchange: tidy};
 }
 
 export const penceOf = field => penceIn(field.input.value);
+
+/** For a field whose minPence is negative. */
+export const signedPenceOf = field => readSigned(field.input.value).pence ?? null;

@@ -3,7 +3,7 @@
 import {unsentWarning} from '../offline/unsent.js';
 import {mayBeLess, owedPence} from '../payments/cash-owed.js';
 import {saving} from '../restaurants/kitchen-form.js';
-import {amountInput, penceOf, scaled, withSymbol} from '../shared/amounts.js';
+import {amountInput, penceOf, scaled, signedPenceOf, withSymbol} from '../shared/amounts.js';
 import {newKey, post} from '../shared/api.js';
 import {button, choiceOf, confirmed, field, fill, h, notice, trying} from '../shared/dom.js';
 import {isAvailable} from '../shared/features.js';
@@ -140,6 +140,8 @@ export function cashUpPanel({ledger, open, money: received}, day) {
     cashedUpAt && !isCounted && h('p', {}, t('The till was not counted.')),
     cashedUpAt ? h('p', {class: 'hint'}, t('The totals of this day are final. Later changes count as adjustments on the next open day.'))
       : cashUpForm(expectedPence, day),
+    !cashedUpAt && expectedPence < 0 && h('p', {class: 'hint', id: 'below-float'},
+      t('More cash has left the till than has come in. Enter what the float is short, or what somebody has paid from their own pocket, with a minus.')),
     (open > 0 || received.overpaidPence > 0) && h('p', {class: 'hint', id: 'paid-ahead'},
       t('Cash for an order at the counter or at a table counts as soon as it is paid, even if the order is still open. If the order is cancelled, it counts until you record the refund.')),
     Boolean(ledger.lateCashPence) && h('p', {class: 'hint', id: 'late-cash'},
@@ -148,9 +150,11 @@ export function cashUpPanel({ledger, open, money: received}, day) {
 }
 
 function cashUpForm(expectedPence, {path, day, read, changed}) {
-  const counted = field(withSymbol(t('Cash counted, without the float')), {...amountInput(undefined, {maxPence: PENCE_MAX}), id: 'counted', required: false});
+  // An iPhone's keypad for decimals has no minus.
+  const counted = field(withSymbol(t('Cash counted, without the float')), {...amountInput(undefined, {minPence: -PENCE_MAX, maxPence: PENCE_MAX}),
+    inputmode: expectedPence < 0 ? 'text' : 'decimal', id: 'counted', required: false});
   const difference = h('p', {class: 'difference', role: 'status'});
-  const differs = pence => penceOf(counted) === null ? '' : differenceText(penceOf(counted) - pence);
+  const differs = pence => signedPenceOf(counted) === null ? '' : differenceText(signedPenceOf(counted) - pence);
   counted.input.addEventListener('input', () => (difference.textContent = differs(expectedPence)));
   const ask = async (takings, entries, hasChanged) => {
     const owedPence = owedByDrivers(driversOf(takings, entries));
@@ -189,7 +193,7 @@ function cashUpForm(expectedPence, {path, day, read, changed}) {
     return changed('cash-up-title');
   };
   const save = body => cashUp(body, expectedPence);
-  const form = saving({id: 'cash-up', label: t('Cash up'), read: () => ({day, countedCashPence: penceOf(counted) ?? undefined}), save}, counted, difference);
+  const form = saving({id: 'cash-up', label: t('Cash up'), read: () => ({day, countedCashPence: signedPenceOf(counted) ?? undefined}), save}, counted, difference);
   form.className = 'one-field';
   return form;
 }

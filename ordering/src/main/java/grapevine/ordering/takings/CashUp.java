@@ -10,7 +10,8 @@ import java.util.List;
  *
  * @param amounts the sum of the day's own entries
  * @param adjustments the late changes to earlier days that count on this day
- * @param countedCashPence what was in the till; null if nobody has said
+ * @param countedCashPence what was in the till without its float, so it can be negative; null if
+ *     nobody has said
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record CashUp(

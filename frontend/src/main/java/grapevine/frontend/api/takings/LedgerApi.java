@@ -86,7 +86,8 @@ public record LedgerApi(ClusterEndpointWrapper calls) {
     CashUpRequest {
       Bounds.required("day", day, Bounds.NAME_CHARS);
       if (countedCashPence != null) {
-        Bounds.pence("countedCashPence", countedCashPence);
+        Bounds.number(
+            "countedCashPence", countedCashPence, -Bounds.SCALED_PENCE, Bounds.SCALED_PENCE);
       }
     }
   }

@@ -67,6 +67,16 @@ class ConfirmedCashUpTest {
   }
 
   @Test
+  void a_till_that_has_paid_out_of_its_float_is_correct_with_a_negative_count() {
+    frontEnd
+        .cluster()
+        .force(
+            new MoveTillCash(oak.shop.id(), MONDAY, -1200, "Gas", "owner", frontEnd.nowMillis()));
+
+    assertCorrect(cashUp(MONDAY, -500), -500);
+  }
+
+  @Test
   void a_second_tab_with_another_count_is_told_that_the_day_is_closed() {
     done(cashUp(MONDAY, 700));
 

@@ -37,6 +37,9 @@ public record CorrectionRules(
     long refundedTipPence,
     OrderQuery.PrepareCorrection command,
     ZoneId zone) {
+  public static final String ORDER_CHANGED =
+      "The order has changed since you saw it, so nothing was done. Check it, and try again.";
+
   private static final int CORRECTIONS_MAX = 20;
 
   /** Each try fails only because another update of the same account has succeeded. */
@@ -90,10 +93,7 @@ public record CorrectionRules(
       return repeated.get();
     }
     if (request.shown() != null && !request.shown().matches(order)) {
-      return refused(
-          CommandRefusal.of(
-              CommandRefusal.Code.ORDER_CHANGED,
-              "The order has changed since you saw it, so nothing was done. Check it, and try again."));
+      return refused(CommandRefusal.of(CommandRefusal.Code.ORDER_CHANGED, ORDER_CHANGED));
     }
     if (request instanceof Correction.Refunding refund
         && refund.lines() != null

@@ -285,7 +285,8 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
 
   /**
    * @param update settles the surprise by the first choice; null if there is none
-   * @param isRepeated whether the request has settled a surprise already
+   * @param isRepeated whether the request has settled a surprise already. The update then serves
+   *     only to have the cluster check that the request is the same
    */
   record PreparedPaymentSettlement(SettlementOffer offer, Operation update, boolean isRepeated)
       implements Answer {}

@@ -20,13 +20,14 @@ import org.jspecify.annotations.NullMarked;
 public record SettlementRules(OrderAccount order) {
   public OrderQuery.PreparedPaymentSettlement prepare(OrderQuery.PreparePaymentSettlement request) {
     String refundId = SettlePayment.refundIdOf(request.id());
-    boolean isRepeat = order.transferOf(refundId) != null;
-    if (isRepeat || !order.paying().isUnsettled()) {
-      return new OrderQuery.PreparedPaymentSettlement(offer(List.of()), null, isRepeat);
+    boolean isRepeated = order.transferOf(refundId) != null;
+    if (!order.paying().isUnsettled() && !isRepeated) {
+      return new OrderQuery.PreparedPaymentSettlement(offer(List.of()), null, false);
     }
     List<Settlement> choices =
         request.soldPence() == null ? usualChoices() : List.of(at(request.soldPence()));
-    int version = order.journal().items().size();
+    // The account is past version 0, so the update of a repeated request can never count.
+    int version = isRepeated ? 0 : order.journal().items().size();
     Entry.Cause cause =
         new Entry.Cause(EntryIds.ofJournalItem(version), request.atMillis(), refundId);
     SettlePayment update =
@@ -40,7 +41,7 @@ public record SettlementRules(OrderAccount order) {
             version,
             order.seen(),
             request.atMillis());
-    return new OrderQuery.PreparedPaymentSettlement(offer(choices), update, false);
+    return new OrderQuery.PreparedPaymentSettlement(offer(choices), update, isRepeated);
   }
 
   /** Either the price stays, or it changes so that the surprise makes nobody pay anything more. */

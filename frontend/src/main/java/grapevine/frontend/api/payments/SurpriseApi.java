@@ -13,7 +13,9 @@ import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.books.Settlement;
+import grapevine.ordering.orders.CorrectionRules;
 import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.SettlementOffer;
 import grapevine.ordering.orders.SettlementRules;
 import grapevine.ordering.orders.TestOrders;
 import grapevine.ordering.payments.PaymentMethod;
@@ -58,14 +60,13 @@ record SurpriseApi(ClusterEndpointWrapper calls) {
         .thenApply(prepared -> call.withCurrency(prepared.offer()));
   }
 
+  /**
+   * The body is what was stored: the first try checks its amounts, and the cluster a retry's hash.
+   */
   private static CompletableFuture<Reply> settle(ApiCallContext call) {
     Request body = call.body(Request.class);
     return prepare(call, call.callId().hex(), body.soldPence, body.method)
-        .thenCompose(
-            prepared ->
-                prepared.isRepeated()
-                    ? CompletableFuture.completedFuture(null)
-                    : make(call, body, prepared))
+        .thenCompose(prepared -> make(call, body, prepared))
         .thenApply(done -> Reply.json(200, body));
   }
 
@@ -75,22 +76,26 @@ record SurpriseApi(ClusterEndpointWrapper calls) {
       throw ProblemCode.ORDER_CHANGED.refused(
           "Nothing waits to be settled. Somebody else may have done it.");
     }
-    if (!update.outcome().equals(body.outcome())) {
-      throw changed();
-    }
-    if (prepared.offer().test() != null
-        && body.refundPence > 0
-        && body.method != PaymentMethod.ONLINE) {
-      throw ProblemCode.FIELD_INVALID.refusedAt("/method", TestOrders.NO_REAL_MONEY);
+    if (!prepared.isRepeated()) {
+      requireOffered(body, update.outcome(), prepared.offer());
     }
     return call.force(call.callId(), call.requestHash(body), update)
         .thenAccept(
             ruled -> {
               if (ruled.result() instanceof ForcedResult.AccountChanged) {
-                throw changed();
+                throw ProblemCode.ORDER_CHANGED.refused(CorrectionRules.ORDER_CHANGED);
               }
               ForcedCall.requireDone(ruled.result());
             });
+  }
+
+  private static void requireOffered(Request body, Settlement.Outcome now, SettlementOffer offer) {
+    if (!now.equals(body.outcome())) {
+      throw ProblemCode.ORDER_CHANGED.refused(CorrectionRules.ORDER_CHANGED);
+    }
+    if (offer.test() != null && body.refundPence > 0 && body.method != PaymentMethod.ONLINE) {
+      throw ProblemCode.FIELD_INVALID.refusedAt("/method", TestOrders.NO_REAL_MONEY);
+    }
   }
 
   private static CompletableFuture<OrderQuery.PreparedPaymentSettlement> prepare(
@@ -102,10 +107,5 @@ record SurpriseApi(ClusterEndpointWrapper calls) {
     return call.whenOn(FeatureLevel.SURPRISES)
         .thenCompose(on -> call.ask(query))
         .thenApply(seen -> seen.answer());
-  }
-
-  private static RuntimeException changed() {
-    return ProblemCode.ORDER_CHANGED.refused(
-        "The order has changed since you saw it, so nothing was done. Check it, and try again.");
   }
 }

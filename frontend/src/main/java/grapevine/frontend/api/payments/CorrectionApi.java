@@ -26,7 +26,9 @@ import grapevine.ordering.orders.CorrectPayments;
 import grapevine.ordering.orders.Correction;
 import grapevine.ordering.orders.CorrectionRules;
 import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderResponse;
 import grapevine.ordering.orders.PaymentPart;
 import grapevine.ordering.orders.TestOrders;
 import grapevine.ordering.payments.MarkRefundRepaid;
@@ -226,7 +228,10 @@ record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
             });
   }
 
-  /** It has no effect if somebody else was faster. The answer shows how things stand. */
+  /**
+   * The forced update decides whether the refund is owed. If somebody else has repaid it first, the
+   * answer is the same.
+   */
   private static CompletableFuture<Reply> repaid(ApiCallContext call) {
     Repayment body = JsonBody.readOr(call.request(), Repayment.class, new Repayment(null));
     String id = call.request().capture(1);
@@ -237,14 +242,7 @@ record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
                     .thenApply(allowed -> order))
         .thenCompose(
             order -> {
-              if (order.refunds().stream()
-                  .noneMatch(
-                      it ->
-                          it.id().equals(id)
-                              && (it.state() == Refund.State.FAILED
-                                  || it.state() == Refund.State.BY_HAND
-                                  || (it.state() == Refund.State.STOPPED
-                                      && order.payment().unsettled() != null)))) {
+              if (stateOf(id, order).isEmpty()) {
                 throw ProblemCode.REFUND_UNKNOWN.refused();
               }
               if (order.test() != null && body.method() != null) {
@@ -255,7 +253,22 @@ record CorrectionApi(ClusterEndpointWrapper calls, PinCheck pins) {
                   call.requestHash(body),
                   new MarkRefundRepaid(order.id(), id, call.nowMillis(), body.method()));
             })
-        .thenCompose(ruled -> OrderApi.changed(call));
+        .thenCompose(ruled -> call.readBack(OrderApi.query(call)))
+        .thenApply(
+            seen -> {
+              Order order = seen.answer().order();
+              if (!stateOf(id, order).equals(Optional.of(Refund.State.BY_HAND))) {
+                throw ProblemCode.REFUND_UNKNOWN.refused();
+              }
+              return Reply.json(200, OrderResponse.changed(order, seen.durability()));
+            });
+  }
+
+  private static Optional<Refund.State> stateOf(String refundId, Order order) {
+    return order.refunds().stream()
+        .filter(refund -> refund.id().equals(refundId))
+        .map(OrderPayment.Refunded::state)
+        .findFirst();
   }
 
   private static CompletableFuture<Command> command(ApiCallContext call, Correction request) {

@@ -9,9 +9,15 @@ import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.OnlinePayments;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
+import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.contacts.ContactReader;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PayAtDoor;
+import grapevine.ordering.orders.SettlementRules;
 import grapevine.ordering.payments.InMemoryPaymentProvider;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.ProviderStatus;
@@ -237,6 +243,56 @@ class SurpriseApiTest {
     payments.run();
     assertThat(sentPence()).isEqualTo(400);
     assertThat(owner().post(path(), body).refusal()).isEqualTo("409 ORDER_CHANGED");
+  }
+
+  @Test
+  void a_key_that_has_settled_a_surprise_takes_no_other_request_and_settles_no_later_one() {
+    charge();
+    end(refund("'pence':400"), Refund.State.CANCELLED);
+    String body = body(0, "ONLINE");
+    List<String> others = List.of(body(1, "ONLINE"), body(0, "CASH"));
+    String[] headers = {
+      "Authorization", frontEnd.bearer("owner", Role.RESTAURANT), "Idempotency-Key", "settle-once"
+    };
+    JsonNode first = done(frontEnd.post(path(), body, headers));
+    payments.run();
+
+    assertThat(others)
+        .extracting(other -> frontEnd.post(path(), other, headers).status())
+        .containsOnly(422);
+
+    end(refund("'pence':100"), Refund.State.CANCELLED);
+    assertThat(frontEnd.post(path(), body(0, "ONLINE"), headers).refusal())
+        .isEqualTo("422 IDEMPOTENCY_KEY_REUSED");
+    assertThat(done(frontEnd.post(path(), body, headers))).isEqualTo(first);
+    assertThat(issues()).containsExactly("SURPRISE");
+    assertThat(operator().ids("/v1/record?kind=PAYMENT_SETTLED")).hasSize(1);
+  }
+
+  @Test
+  void a_repayment_that_a_settlement_overtakes_is_refused() {
+    charge();
+    String failed = refund("'pence':400");
+    end(failed, Refund.State.CANCELLED);
+    var query =
+        new OrderQuery.PreparePaymentSettlement(
+            new OrderQuery.GetOrder(id, Viewer.guest("nobody")),
+            "other",
+            null,
+            PaymentMethod.ONLINE,
+            frontEnd.nowMillis());
+    Operation settlement =
+        frontEnd
+            .cluster()
+            .states()
+            .newest(state -> OrderQueryHandler.once(ContactReader.of(state).facts()).find(id))
+            .map(found -> new SettlementRules(found.account()).prepare(query).update())
+            .orElseThrow();
+    Person owner = owner();
+    frontEnd.cluster().beforeNextDecision(() -> frontEnd.cluster().force(settlement));
+
+    assertThat(owner.post("/v1/orders/" + id + "/refunds/" + failed + "/repaid", "{}").status())
+        .isEqualTo(404);
   }
 
   @Test

@@ -478,7 +478,7 @@ public class PostingRules {
   }
 
   /** Money that has gone back without a reason cannot be refunded again. */
-  private long leftOnlinePence() {
+  public long leftOnlinePence() {
     return onlinePence() + Math.min(0, account.owedPence());
   }
 

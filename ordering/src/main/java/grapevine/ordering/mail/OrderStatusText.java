@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.region.Translator;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.books.Account;
 import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderAccount;
@@ -47,17 +46,16 @@ public record OrderStatusText(
    * What the payment record knows, and the order does not show.
    *
    * @param heldPence what the customer has approved. It stays held if less is going to be captured
-   * @param unrefundedPence what is left of the charge, also after a switch to paying at the door
+   * @param unrefundedPence what is left of the charge or the hold, also after a switch to paying at
+   *     the door
    */
   record OnlineSums(long heldPence, long unrefundedPence) {
     static OnlineSums of(OrderAccount order) {
       Payment payment = order.paying().book();
-      Account account = order.account();
-      long leftPence =
-          account.leftOf(ReportedPaymentMethod.ONLINE) + Math.min(0, account.owedPence());
       return payment == null || payment.checkout() == null
           ? new OnlineSums(0, 0)
-          : new OnlineSums(payment.checkout().pence(), Math.max(0, leftPence));
+          : new OnlineSums(
+              payment.checkout().pence(), Math.max(0, order.rules().leftOnlinePence()));
     }
   }
 

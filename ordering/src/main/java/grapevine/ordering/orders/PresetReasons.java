@@ -1,6 +1,7 @@
 package grapevine.ordering.orders;
 
 import grapevine.common.region.Translator;
+import grapevine.ordering.payments.SettlePayment;
 import java.util.Set;
 
 /**
@@ -20,7 +21,7 @@ public final class PresetReasons {
           "No proof of age was shown",
           "It was not paid in time.",
           "Dishes were taken off the order.",
-          "This amount was still to be refunded.",
+          SettlePayment.REASON,
           "It had already ended, and its dishes, voucher or time have gone to another order.",
           "We are too busy right now.",
           "A dish has sold out.",

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A problem with an order's payment that people should know about. A payment issue contains no
@@ -90,6 +91,11 @@ public record PaymentIssue(Kind kind, String about, long pence, String words, To
   @JsonIgnore
   public String id() {
     return kind + "/" + Objects.toString(about, "") + "/" + pence;
+  }
+
+  /** The kind of the issue with this {@link #id}. Empty if no issue can have it. */
+  public static Optional<Kind> kindOf(String id) {
+    return Stream.of(Kind.values()).filter(kind -> id.startsWith(kind + "/")).findFirst();
   }
 
   /** The cases that follow from a payment record alone. */

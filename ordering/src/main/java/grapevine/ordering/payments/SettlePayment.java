@@ -34,7 +34,7 @@ public record SettlePayment(
     List<Long> seen,
     long atMillis)
     implements ForcedOperation {
-  private static final String REASON = "This amount was still to be refunded.";
+  public static final String REASON = "This amount was still to be refunded.";
 
   public SettlePayment {
     DerivedIds.requireOrderId(orderId);

@@ -171,13 +171,13 @@ record PaymentProblemsApi(ClusterEndpointWrapper calls, OperatorPermissions oper
   /** Somebody else may have been quicker, so the answer is the list as it is now. */
   private static CompletableFuture<Reply> tickOff(ApiCallContext call, String restaurantId) {
     ResolveRequest body = call.body(ResolveRequest.class);
-    if (body.caseId().startsWith(PaymentIssue.Kind.OWED + "/")) {
-      throw ProblemCode.NOT_ALLOWED.refused(
-          "The customer is owed this money. Pay it back, and mark the refund as repaid.");
-    }
-    if (body.caseId().startsWith(PaymentIssue.Kind.SURPRISE + "/")) {
-      throw ProblemCode.NOT_ALLOWED.refused(
-          "Settle this payment instead. Its automatic refunds wait for that.");
+    PaymentIssue.Kind kind = PaymentIssue.kindOf(body.caseId()).orElse(null);
+    if (kind != null && kind.needsAction()) {
+      throw kind == PaymentIssue.Kind.SURPRISE
+          ? ProblemCode.NOT_ALLOWED.refused(
+              "Settle this payment instead. Its automatic refunds wait for that.")
+          : ProblemCode.NOT_ALLOWED.refused(
+              "The customer is owed this money. Pay it back, and mark the refund as repaid.");
     }
     ResolvePaymentIssue tick =
         new ResolvePaymentIssue(PathIds.order(body.orderId()), body.caseId(), restaurantId);

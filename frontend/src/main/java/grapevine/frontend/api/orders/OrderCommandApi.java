@@ -66,7 +66,10 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
           OrderCommandKind.COLLECT,
           OrderCommandKind.DELIVER);
 
-  private record Command(String orderId, OrderCommandKind kind, CommandBody body) {}
+  /**
+   * @param tapId as {@link HandOverRequest#tapId}; null unless the command hands the order over
+   */
+  private record Command(String orderId, OrderCommandKind kind, CommandBody body, Long tapId) {}
 
   void addTo(Router router) {
     router
@@ -93,7 +96,10 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
 
   private CompletableFuture<Reply> answer(ApiCallContext call, OrderCommandKind kind) {
     CommandBody body = CommandBody.of(call.request(), kind);
-    Command command = new Command(PathIds.order(call.request()), kind, body);
+    String orderId = PathIds.order(call.request());
+    Long tapId =
+        body.handOver() == null ? null : body.handOver().tapId(orderId, call.idempotencyKey());
+    Command command = new Command(orderId, kind, body, tapId);
     OrderQuery.GetOrder order = new OrderQuery.GetOrder(command.orderId, call.viewer());
     return call.watchedOrder(
             command.orderId, found -> ruling(call, kind, found).verdict() == Verdict.LEGAL)
@@ -110,7 +116,7 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
     OrderQuery.FoundOrder found = seen.answer();
     Order order = found.order();
     if (isDeclined(command.kind, found)) {
-      Command decline = new Command(command.orderId, OrderCommandKind.DECLINE, command.body);
+      Command decline = new Command(command.orderId, OrderCommandKind.DECLINE, command.body, null);
       return decide(call, decline, seen);
     }
     if (command.kind == OrderCommandKind.CANCEL && isCorrection(call, found)) {
@@ -125,7 +131,7 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
     }
     boolean isLate =
         ruling.verdict() == Verdict.ALREADY_DONE || ruling.verdict() == Verdict.ILLEGAL_MOVE;
-    if (isLate && hasNewMoney(call, command.body.handOver(), found)) {
+    if (isLate && hasNewMoney(command, found)) {
       // It was legal on its screen, so it counts like a concurrent command.
       return make(call, command, found, ruling.by());
     }
@@ -143,22 +149,16 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
   }
 
   /** Whether the request hands the order over for money that no earlier try has recorded. */
-  private static boolean hasNewMoney(
-      ApiCallContext call, HandOverRequest request, OrderQuery.FoundOrder found) {
+  private static boolean hasNewMoney(Command command, OrderQuery.FoundOrder found) {
+    HandOverRequest request = command.body.handOver();
     return request != null
-        && !found.handOverTapIds().contains(tapId(call, request, found))
-        && (request.bringsMoneyTo(found.order()) || takesPaymentTwice(call, request, found));
+        && !found.handOverTapIds().contains(command.tapId)
+        && (request.bringsMoneyTo(found.order()) || takesPaymentTwice(command, found));
   }
 
-  private static boolean takesPaymentTwice(
-      ApiCallContext call, HandOverRequest request, OrderQuery.FoundOrder found) {
-    return request.takesPaymentTwice(
-        found.order(), found.handOverTapIds(), tapId(call, request, found));
-  }
-
-  private static long tapId(
-      ApiCallContext call, HandOverRequest request, OrderQuery.FoundOrder found) {
-    return request.tapId(found.order().id(), call.idempotencyKey());
+  private static boolean takesPaymentTwice(Command command, OrderQuery.FoundOrder found) {
+    HandOverRequest request = command.body.handOver();
+    return request.takesPaymentTwice(found.order(), found.handOverTapIds(), command.tapId);
   }
 
   /**
@@ -277,11 +277,9 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
             : plain.handOver();
     OrderCommand facts =
         plain.with(
-            call.level() < FeatureLevel.HAND_OVER_TAPS
-                ? taken
-                : taken.withTapId(tapId(call, request, found)));
+            call.level() < FeatureLevel.HAND_OVER_TAPS ? taken : taken.withTapId(command.tapId));
     Discrepancies discrepancies = new Discrepancies(call, tap, order.restaurantId(), order.id());
-    if (request.contradicts(order) || takesPaymentTwice(call, request, found)) {
+    if (request.contradicts(order) || takesPaymentTwice(command, found)) {
       return discrepancies
           .recordSecondHandOver(order, facts)
           .thenCompose(recorded -> OrderApi.changed(call));
@@ -362,7 +360,7 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
 
   /** The command by which a restaurant rejects or cancels an order that is not a paid sale. */
   static OrderCommand ending(Order order, OrderCommandKind kind, String reason, long now) {
-    Command command = new Command(order.id(), kind, new CommandBody(null, reason, null));
+    Command command = new Command(order.id(), kind, new CommandBody(null, reason, null), null);
     return move(command, order, ActorRole.RESTAURANT, now);
   }
 

@@ -28,7 +28,7 @@ public record AuditedAction(
     APPROVAL_WITHDRAWN,
     REFUND,
     REFUND_REPAID,
-    PAYMENT_SETTLED,
+    PAYMENT_SETTLED(FeatureLevel.SURPRISES),
     DAY_CASHED_UP,
     ORDER_CANCELLED,
     ORDER_SHORTENED,
@@ -44,7 +44,7 @@ public record AuditedAction(
     ERASURE,
     KIT_DOWNLOADED,
     KIT_REVOKED,
-    DATE_CONFIRMED,
+    DATE_CONFIRMED(FeatureLevel.TRUSTED_DATE),
     PAYMENTS_CORRECTED,
     SALE_VOIDED,
     CUSTOMERS_DOWNLOADED,
@@ -52,30 +52,30 @@ public record AuditedAction(
     TABLET_REMOVED,
     CUSTOMER_BLOCKED,
     BLOCK_LIFTED,
-    SECOND_FACTOR_ENROLLED(Writer.CONTRACT),
-    SECOND_FACTOR_REPLACED(Writer.CONTRACT),
-    SECOND_FACTOR_REMOVED(Writer.CONTRACT),
-    SECOND_FACTOR_RESET(Writer.CONTRACT),
-    RECOVERY_CODES_REPLACED(Writer.CONTRACT),
-    SECOND_FACTOR_RULE_SET(Writer.CONTRACT),
+    SECOND_FACTOR_ENROLLED(FeatureLevel.DECLARED_AUDIT, Writer.CONTRACT),
+    SECOND_FACTOR_REPLACED(FeatureLevel.DECLARED_AUDIT, Writer.CONTRACT),
+    SECOND_FACTOR_REMOVED(FeatureLevel.DECLARED_AUDIT, Writer.CONTRACT),
+    SECOND_FACTOR_RESET(FeatureLevel.DECLARED_AUDIT, Writer.CONTRACT),
+    RECOVERY_CODES_REPLACED(FeatureLevel.DECLARED_AUDIT, Writer.CONTRACT),
+    SECOND_FACTOR_RULE_SET(FeatureLevel.DECLARED_AUDIT, Writer.CONTRACT),
     /** A marketplace's terms. Without a restaurant, the default ones. */
     TERMS_SET,
-    COURIER_PAY_DEDUCTED,
+    COURIER_PAY_DEDUCTED(FeatureLevel.COURIER_PAY),
     /** The cluster does this by itself. */
     RETENTION,
-    STAFF_JOB_SET(Writer.CONTRACT),
-    STAFF_REMOVED(Writer.CONTRACT),
-    PASSWORD_CHANGED(Writer.CONTRACT),
-    PASSWORD_RESET(Writer.CONTRACT),
-    LOGGED_OUT_EVERYWHERE(Writer.CONTRACT),
-    PIN_SET(Writer.CONTRACT),
-    WEBHOOK_ADDED(Writer.CONTRACT),
-    WEBHOOK_REMOVED(Writer.CONTRACT),
-    ACCESS_KEPT(Writer.CONTRACT),
-    STRIPE_ACCOUNT_SET(Writer.CONTRACT),
-    WEBHOOK_TURNED_ON(Writer.CONTRACT_IF_SENSITIVE),
-    DELIVERIES_OPENED(Writer.CONTRACT_IF_SENSITIVE),
-    REPLY_ADDRESS_SET(Writer.CONTRACT_IF_SENSITIVE);
+    STAFF_JOB_SET(FeatureLevel.DECLARED_AUDIT, Writer.CONTRACT),
+    STAFF_REMOVED(FeatureLevel.DECLARED_AUDIT, Writer.CONTRACT),
+    PASSWORD_CHANGED(FeatureLevel.DECLARED_AUDIT, Writer.CONTRACT),
+    PASSWORD_RESET(FeatureLevel.DECLARED_AUDIT, Writer.CONTRACT),
+    LOGGED_OUT_EVERYWHERE(FeatureLevel.DECLARED_AUDIT, Writer.CONTRACT),
+    PIN_SET(FeatureLevel.DECLARED_AUDIT, Writer.CONTRACT),
+    WEBHOOK_ADDED(FeatureLevel.DECLARED_AUDIT, Writer.CONTRACT),
+    WEBHOOK_REMOVED(FeatureLevel.DECLARED_AUDIT, Writer.CONTRACT),
+    ACCESS_KEPT(FeatureLevel.DECLARED_AUDIT, Writer.CONTRACT),
+    STRIPE_ACCOUNT_SET(FeatureLevel.DECLARED_AUDIT, Writer.CONTRACT),
+    WEBHOOK_TURNED_ON(FeatureLevel.DECLARED_AUDIT, Writer.CONTRACT_IF_SENSITIVE),
+    DELIVERIES_OPENED(FeatureLevel.DECLARED_AUDIT, Writer.CONTRACT_IF_SENSITIVE),
+    REPLY_ADDRESS_SET(FeatureLevel.DECLARED_AUDIT, Writer.CONTRACT_IF_SENSITIVE);
 
     private enum Writer {
       OPERATION,
@@ -83,13 +83,19 @@ public record AuditedAction(
       CONTRACT_IF_SENSITIVE
     }
 
+    private final int level;
     private final Writer writer;
 
     Kind() {
-      this(Writer.OPERATION);
+      this(FeatureLevel.FLOOR);
     }
 
-    Kind(Writer writer) {
+    Kind(int level) {
+      this(level, Writer.OPERATION);
+    }
+
+    Kind(int level, Writer writer) {
+      this.level = level;
       this.writer = writer;
     }
 
@@ -111,16 +117,7 @@ public record AuditedAction(
 
     /** The first feature level at which all processes know the kind. */
     public int level() {
-      if (this == PAYMENT_SETTLED) {
-        return FeatureLevel.SURPRISES;
-      }
-      if (isWrittenByContract()) {
-        return FeatureLevel.DECLARED_AUDIT;
-      }
-      if (this == COURIER_PAY_DEDUCTED) {
-        return FeatureLevel.COURIER_PAY;
-      }
-      return this == DATE_CONFIRMED ? FeatureLevel.TRUSTED_DATE : FeatureLevel.FLOOR;
+      return level;
     }
 
     String audience() {

@@ -9,6 +9,7 @@ import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.ReceiptNumbers;
 import grapevine.ordering.orders.RefundOrder;
+import grapevine.ordering.payments.MoneyJournal;
 import grapevine.ordering.payments.Refund;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ public record OrderLedger(OrderAccount order, ZoneId zone) {
     for (Entry entry : booked()) {
       LedgerAmounts amounts = LedgerAmounts.of(entry);
       if (isListed(entry, amounts)) {
-        long atMillis = millisOf(entry);
+        long atMillis = listedMillisOf(entry);
         entries.add(
             new LedgerEntry(
                 orderId + "-" + entry.cause().id(),
@@ -92,7 +93,28 @@ public record OrderLedger(OrderAccount order, ZoneId zone) {
     return Math.min(filedMillis(), order.earlySaleMillis());
   }
 
-  /** Nothing is dated before its sale. */
+  /**
+   * The time of an entry in the ledger and the takings. A repayment changes no sale, and its cash
+   * leaves that day's till, so it keeps its own time even if the order is for a later day.
+   */
+  long listedMillisOf(Entry entry) {
+    Long atMillis = entry.cause().atMillis();
+    return atMillis != null && isRepayment(entry)
+        ? Math.max(order.placed().placedAtMillis(), atMillis)
+        : millisOf(entry);
+  }
+
+  /** An older repayment has another kind of item, and stays on the day that its release showed. */
+  private boolean isRepayment(Entry entry) {
+    return entry.kind() == EntryKind.REFUND_REPAID
+        && order.journal().items().stream()
+            .anyMatch(
+                item ->
+                    item.kind() == MoneyJournal.Kind.REPAID
+                        && item.id().equals(entry.cause().refundId()));
+  }
+
+  /** The time of an entry for credit notes and statements, which have nothing before its sale. */
   long millisOf(Entry entry) {
     long orderMillis = soldAtMillis();
     return Math.max(orderMillis, Objects.requireNonNullElse(entry.cause().atMillis(), orderMillis));

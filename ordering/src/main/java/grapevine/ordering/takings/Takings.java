@@ -194,7 +194,7 @@ public record Takings(
     void add(OrderLedger order, LongPredicate isToday) {
       for (Entry entry : order.booked()) {
         LedgerAmounts amounts = LedgerAmounts.of(entry);
-        long atMillis = order.millisOf(entry);
+        long atMillis = order.listedMillisOf(entry);
         if (isToday.test(atMillis) && OrderLedger.isListed(entry, amounts)) {
           ledger.add(entry.kind(), atMillis, amounts, order.zone());
         }

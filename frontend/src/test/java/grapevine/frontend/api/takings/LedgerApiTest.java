@@ -29,6 +29,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Money moves in dated entries. Hot food has 20% VAT, and cold food 0%. */
 class LedgerApiTest {
@@ -267,6 +269,38 @@ class LedgerApiTest {
             TUESDAY + " DISPUTE ONLINE -900",
             FRIDAY + " DISPUTE_WON ONLINE 900",
             FRIDAY + " REFUND_REPAID AT_DOOR -500");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ",'wantedAt':'" + FRIDAY + "T18:00:00Z'"})
+  void a_repayment_leaves_the_till_of_its_own_day_whichever_day_the_order_is_for(String wantedAt) {
+    String order = Basket.order("'paymentMethod':'ONLINE'" + wantedAt);
+    String id = done(Person.guest(frontEnd).post("/v1/orders", order)).path("id").asText();
+    payments.run();
+    String checkout = payments.statement(id).checkoutId();
+    payments.provider().pay(checkout);
+    payments.ask(id);
+    frontEnd.cluster().move(id, OrderStatus.READY);
+    payments.run();
+    done(operator().post("/v1/orders/" + id + "/refunds", "{'pence':500,'reason':'No peas'}"));
+    payments.run();
+    String refund = payments.book(id).refunds().get(0).id();
+    payments.provider().endRefund(checkout, refund, Refund.State.FAILED);
+    payments.ask(id);
+
+    goTo(TUESDAY);
+    done(
+        operator()
+            .post("/v1/orders/" + id + "/refunds/" + refund + "/repaid", "{'method':'CASH'}"));
+
+    String path = "/v1/restaurants/" + FakeCluster.RESTAURANT;
+    assertThat(
+            rows(done(operator().get(path + "/ledger?from=" + WEEK)).path("items"), "day", "kind"))
+        .contains(TUESDAY + " REFUND_REPAID");
+    JsonNode days = done(operator().get(path + "/takings?from=" + WEEK)).at("/ledger/days");
+    assertThat(rows(days, "day", "cashInTillPence"))
+        .containsExactlyInAnyOrder(
+            TUESDAY + " -500", (wantedAt.isEmpty() ? MONDAY : FRIDAY) + " 0");
   }
 
   @Test

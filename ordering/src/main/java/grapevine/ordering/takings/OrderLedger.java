@@ -1,5 +1,8 @@
 package grapevine.ordering.takings;
 
+import static grapevine.ordering.books.ReportedPaymentMethod.ONLINE;
+import static grapevine.ordering.books.ReportedPaymentMethod.UNPAID;
+
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.books.Entry;
@@ -9,7 +12,6 @@ import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.orders.OrderTiming;
 import grapevine.ordering.orders.ReceiptNumbers;
 import grapevine.ordering.orders.RefundOrder;
-import grapevine.ordering.payments.MoneyJournal;
 import grapevine.ordering.payments.Refund;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -94,24 +96,23 @@ public record OrderLedger(OrderAccount order, ZoneId zone) {
   }
 
   /**
-   * The time of an entry in the ledger and the takings. A repayment changes no sale, and its cash
-   * leaves that day's till, so it keeps its own time even if the order is for a later day.
+   * The time of an entry in the ledger and the takings. Money that staff give back in person leaves
+   * that day's till, so its refund keeps its own time even if the order is for a later day.
    */
   long listedMillisOf(Entry entry) {
     Long atMillis = entry.cause().atMillis();
-    return atMillis != null && isRepayment(entry)
+    return atMillis != null && atMillis < soldAtMillis() && isRefundInPerson(entry.cause())
         ? Math.max(order.placed().placedAtMillis(), atMillis)
         : millisOf(entry);
   }
 
-  /** An older repayment has another kind of item, and stays on the day that its release showed. */
-  private boolean isRepayment(Entry entry) {
-    return entry.kind() == EntryKind.REFUND_REPAID
-        && order.journal().items().stream()
-            .anyMatch(
-                item ->
-                    item.kind() == MoneyJournal.Kind.REPAID
-                        && item.id().equals(entry.cause().refundId()));
+  /** The rounding of cash is an entry of its own, with the cause of its refund. */
+  private boolean isRefundInPerson(Entry.Cause cause) {
+    return cause.refundId() != null
+        && booked().stream()
+            .filter(entry -> entry.cause().equals(cause))
+            .flatMap(entry -> entry.transfers().stream())
+            .anyMatch(it -> it.method() != ONLINE && it.method() != UNPAID);
   }
 
   /** The time of an entry for credit notes and statements, which have nothing before its sale. */
@@ -126,7 +127,7 @@ public record OrderLedger(OrderAccount order, ZoneId zone) {
     for (Entry entry : booked()) {
       String id = entry.cause().refundId();
       if (GRANTS.contains(entry.kind()) && RefundOrder.isPartOf(refund.id(), id)) {
-        millis = millisOf(entry);
+        millis = listedMillisOf(entry);
       }
     }
     return millis;

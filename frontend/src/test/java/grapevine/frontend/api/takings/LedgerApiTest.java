@@ -274,14 +274,8 @@ class LedgerApiTest {
   @ParameterizedTest
   @ValueSource(strings = {"", ",'wantedAt':'" + FRIDAY + "T18:00:00Z'"})
   void a_repayment_leaves_the_till_of_its_own_day_whichever_day_the_order_is_for(String wantedAt) {
-    String order = Basket.order("'paymentMethod':'ONLINE'" + wantedAt);
-    String id = done(Person.guest(frontEnd).post("/v1/orders", order)).path("id").asText();
-    payments.run();
+    String id = chargedOrder(wantedAt);
     String checkout = payments.statement(id).checkoutId();
-    payments.provider().pay(checkout);
-    payments.ask(id);
-    frontEnd.cluster().move(id, OrderStatus.READY);
-    payments.run();
     done(operator().post("/v1/orders/" + id + "/refunds", "{'pence':500,'reason':'No peas'}"));
     payments.run();
     String refund = payments.book(id).refunds().get(0).id();
@@ -301,6 +295,31 @@ class LedgerApiTest {
     assertThat(rows(days, "day", "cashInTillPence"))
         .containsExactlyInAnyOrder(
             TUESDAY + " -500", (wantedAt.isEmpty() ? MONDAY : FRIDAY) + " 0");
+  }
+
+  @Test
+  void a_refund_in_cash_leaves_the_till_of_its_own_day_although_the_order_is_for_a_later_one() {
+    String id = chargedOrder(",'wantedAt':'" + FRIDAY + "T18:00:00Z'");
+
+    goTo(TUESDAY);
+    String refund = "{'pence':500,'reason':'No peas','method':'CASH'}";
+    done(operator().post("/v1/orders/" + id + "/refunds", refund));
+
+    String path = "/v1/restaurants/" + FakeCluster.RESTAURANT + "/takings?from=" + WEEK;
+    assertThat(rows(done(operator().get(path)).at("/ledger/days"), "day", "cashInTillPence"))
+        .containsExactlyInAnyOrder(TUESDAY + " -500", FRIDAY + " 0");
+  }
+
+  /** Returns the id of an order that is ready and whose online payment is captured. */
+  private String chargedOrder(String moreFields) {
+    String order = Basket.order("'paymentMethod':'ONLINE'" + moreFields);
+    String id = done(Person.guest(frontEnd).post("/v1/orders", order)).path("id").asText();
+    payments.run();
+    payments.provider().pay(payments.statement(id).checkoutId());
+    payments.ask(id);
+    frontEnd.cluster().move(id, OrderStatus.READY);
+    payments.run();
+    return id;
   }
 
   @Test

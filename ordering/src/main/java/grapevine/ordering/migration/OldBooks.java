@@ -35,13 +35,6 @@ public final class OldBooks {
     return hasRulesOfLevel12(order);
   }
 
-  /**
-   * Whether a credit note has its refund's time, even if a wrong clock puts that before the order.
-   */
-  public static boolean keepsCreditNoteTimes(PlaceOrder order) {
-    return hasRulesOfLevel12(order);
-  }
-
   /** Whether events are posted in the sequence in which a forced update has first named them. */
   public static boolean keepsNamedSequence(PlaceOrder order) {
     return hasRulesOfLevel12(order);

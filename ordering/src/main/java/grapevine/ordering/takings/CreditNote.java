@@ -9,7 +9,6 @@ import grapevine.ordering.books.Entry;
 import grapevine.ordering.books.EntryKind;
 import grapevine.ordering.books.SaleParts;
 import grapevine.ordering.books.Transfer;
-import grapevine.ordering.migration.OldBooks;
 import grapevine.ordering.orders.OrderAccount;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.PlaceOrder;
@@ -148,14 +147,8 @@ public record CreditNote(
   private static long issuedMillis(OrderLedger ledger, Entry entry) {
     Entry.Cause cause = entry.cause();
     Long atMillis = cause.atMillis() == null ? cause.happenedMillis() : cause.atMillis();
-    if (atMillis == null) {
-      return ledger.millisOf(entry);
-    }
     // A retried order can get another time when its records merge, and a note must not follow that.
-    PlaceOrder placed = ledger.order().placed();
-    return OldBooks.keepsCreditNoteTimes(placed)
-        ? atMillis
-        : Math.max(atMillis, placed.placedAtMillis());
+    return atMillis == null ? ledger.millisOf(entry) : atMillis;
   }
 
   private static String reasonOf(OrderAccount order, String refundId) {

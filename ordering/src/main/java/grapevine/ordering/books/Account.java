@@ -1,5 +1,6 @@
 package grapevine.ordering.books;
 
+import grapevine.ordering.migration.OldBooks;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -114,7 +115,10 @@ public final class Account {
     refundRoundingPence -= Transfer.sumOfRounding(entry.transfers());
     if (entry.credit() != null) {
       credited = credited.plus(SaleParts.of(entry.credit().sales()));
-      creditNotes++;
+      creditNotes = Math.max(creditNotes + 1, entry.credit().number());
+      if (entry.credit().number() < creditNotes) {
+        OldBooks.renumberNote(entries, entry.credit().number(), creditNotes);
+      }
       // For an older refund, nothing fixes the sequence, so no note can wait for that.
       if (entry.credit().pence() != 0 || !hasFixedSequence) {
         issuedNotes = creditNotes;

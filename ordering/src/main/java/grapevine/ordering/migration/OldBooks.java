@@ -3,6 +3,8 @@ package grapevine.ordering.migration;
 import static grapevine.common.migration.ReleasedLevel.LEVEL_12;
 
 import grapevine.ordering.TaxRate;
+import grapevine.ordering.books.Credit;
+import grapevine.ordering.books.Entry;
 import grapevine.ordering.orders.AppliedRates;
 import grapevine.ordering.orders.OrderBillingTerms;
 import grapevine.ordering.orders.PlaceOrder;
@@ -38,6 +40,25 @@ public final class OldBooks {
   /** Whether events are posted in the sequence in which a forced update has first named them. */
   public static boolean keepsNamedSequence(PlaceOrder order) {
     return hasRulesOfLevel12(order);
+  }
+
+  /**
+   * Moves the earlier note that has the number of the last entry's note to a free number. Below
+   * level 12, the journal did not record the end of a hold, so that could put a note with a total
+   * of 0 before a refund whose number was stored and printed already.
+   */
+  public static void renumberNote(List<Entry> entries, int taken, int free) {
+    for (int i = 0; i < entries.size() - 1; i++) {
+      Entry entry = entries.get(i);
+      Credit note = entry.credit();
+      if (note != null && note.number() == taken) {
+        Credit moved =
+            new Credit(
+                free, note.pence(), note.lines(), note.sales(), note.reverses(), note.tipPence());
+        entries.set(
+            i, new Entry(entry.cause(), entry.kind(), entry.sales(), entry.transfers(), moved));
+      }
+    }
   }
 
   /**

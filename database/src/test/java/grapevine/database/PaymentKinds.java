@@ -205,6 +205,7 @@ final class PaymentKinds {
         some.millis(),
         some.chance(0.3) ? fulfilment(some) : null,
         some.chance(0.2) ? Long.valueOf(Universe.NOW) : null,
+        null,
         null);
   }
 

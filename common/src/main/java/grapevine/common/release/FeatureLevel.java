@@ -62,6 +62,9 @@ public final class FeatureLevel {
   /** A removal of dishes from a colleague's paid sale can wait for a manager. */
   public static final int WAITING_REMOVALS = 13;
 
+  /** An amendment or a removal says which rules of the books it has, whatever its order's age. */
+  public static final int RULES_OF_CHANGES = 13;
+
   /** A correction of the payments can change the tip. */
   public static final int CORRECTED_TIPS = 13;
 

@@ -19,7 +19,7 @@ public final class Account {
   private SaleParts credited = SaleParts.NONE;
   private int creditNotes;
   private int issuedNotes;
-  private boolean hasFixedSequence;
+  private boolean doNotesWait;
   private long paymentRoundingPence;
   private long refundRoundingPence;
   private long owedPence;
@@ -94,8 +94,13 @@ public final class Account {
     return paymentRoundingPence + refundRoundingPence;
   }
 
+  /** From now on, a note with a total of 0 is issued only when the sequence is fixed. */
+  void letNotesWait() {
+    doNotesWait = true;
+  }
+
   void fixSequence() {
-    hasFixedSequence = true;
+    letNotesWait();
     issuedNotes = creditNotes;
   }
 
@@ -119,8 +124,8 @@ public final class Account {
       if (entry.credit().number() < creditNotes) {
         OldBooks.renumberNote(entries, entry.credit().number(), creditNotes);
       }
-      // For an older refund, nothing fixes the sequence, so no note can wait for that.
-      if (entry.credit().pence() != 0 || !hasFixedSequence) {
+      // An older refund has fixed no sequence, so the note of an older change was shown at once.
+      if (entry.credit().pence() != 0 || !doNotesWait) {
         issuedNotes = creditNotes;
       }
     }

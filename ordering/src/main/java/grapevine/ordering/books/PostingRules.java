@@ -38,7 +38,7 @@ public class PostingRules {
   protected final Map<Integer, Integer> refundedPortions = new TreeMap<>();
   private long refundedTipPence;
 
-  private final boolean netsTax;
+  private boolean netsTax;
   private final Goods placed;
   protected Goods goods;
 
@@ -60,7 +60,7 @@ public class PostingRules {
    * Opens the account with the sale.
    *
    * @param netsTax whether a change of the dishes keeps each added tax close to its prices. False
-   *     for an older order
+   *     for an older order, until {@link #useCurrentRules}
    */
   public PostingRules(
       Cause cause, Goods placed, CashRounding cash, long heldPence, boolean netsTax) {
@@ -197,6 +197,12 @@ public class PostingRules {
   /** The order is paid at the door instead, or has expired. All that is taken online goes back. */
   public void returnOnlinePayment() {
     isOnlineReturned = true;
+  }
+
+  /** The older events end here, so what follows has today's rules whatever the order's age. */
+  public void useCurrentRules() {
+    netsTax = true;
+    account.letNotesWait();
   }
 
   /** No event can be posted before this point any more, so the credit notes so far are final. */

@@ -2,20 +2,27 @@ package grapevine.ordering.migration;
 
 import static grapevine.common.migration.ReleasedLevel.LEVEL_12;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.TaxRate;
 import grapevine.ordering.books.Credit;
 import grapevine.ordering.books.Entry;
+import grapevine.ordering.orders.AmendOrder;
 import grapevine.ordering.orders.AppliedRates;
 import grapevine.ordering.orders.OrderBillingTerms;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderEvent;
 import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.RemoveOrderItems;
 import grapevine.ordering.restaurants.Vat;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Which rules of the books an order has. It keeps those of the release that placed it, because its
- * books are computed at each read. The cluster's level today plays no part.
+ * How the books read what earlier releases have stored. A new event has today's rules. An older one
+ * does not say which rules it had, so it keeps those of the release that placed its order: stored
+ * refunds and issued credit notes are based on them. The cluster's level today plays no part.
  */
 @NullMarked
 public final class OldBooks {
@@ -32,13 +39,30 @@ public final class OldBooks {
     return hasRulesOfLevel12(order);
   }
 
-  /** Whether rounding keeps each added tax close to its prices when a dish is added or removed. */
-  public static boolean netsAddedTax(PlaceOrder order) {
+  /** The {@code booksLevel} of an amendment or a removal that is made at this feature level. */
+  public static @Nullable Integer levelOfChange(int level) {
+    return level < FeatureLevel.RULES_OF_CHANGES ? null : FeatureLevel.RULES_OF_CHANGES;
+  }
+
+  /** Whether the event changes what is sold or paid, and was made at level 13 or later. */
+  public static boolean hasCurrentRules(OrderEvent event) {
+    return (event instanceof AmendOrder amend && amend.booksLevel() != null)
+        || (event instanceof RemoveOrderItems removal && removal.booksLevel() != null)
+        || (event instanceof OrderCommand command
+            && command.handOver() != null
+            && command.handOver().tapId() != null);
+  }
+
+  /** Whether an older change of the dishes keeps each added tax close to its prices. */
+  public static boolean olderChangesNetTax(PlaceOrder order) {
     return hasRulesOfLevel12(order);
   }
 
-  /** Whether events are posted in the sequence in which a forced update has first named them. */
-  public static boolean keepsNamedSequence(PlaceOrder order) {
+  /**
+   * Whether even the older items of the journal name events by their Lamport timestamps. Below
+   * level 12, they named them by their clocks or their ids.
+   */
+  public static boolean olderItemsAreSorted(PlaceOrder order) {
     return hasRulesOfLevel12(order);
   }
 

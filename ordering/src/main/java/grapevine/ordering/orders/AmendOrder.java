@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param fulfilment null unless the service or the fees change
  * @param quarter the time slot of the new time; null in older amendments
  * @param laterDayMillis as in the order's {@link OrderTiming}; null if that day has begun
+ * @param booksLevel the feature level whose rules of the books it has; null in older amendments
  */
 @NullMarked
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -53,7 +54,8 @@ public record AmendOrder(
     long atMillis,
     @Nullable Fulfilment fulfilment,
     @Nullable Long quarter,
-    @Nullable Long laterDayMillis)
+    @Nullable Long laterDayMillis,
+    @Nullable Integer booksLevel)
     implements ForcedOperation, OrderEvent {
   /** Clocks play no part, so an amendment never moves the lines of those that it has seen. */
   static final Comparator<AmendOrder> SEQUENCE =
@@ -88,6 +90,7 @@ public record AmendOrder(
         paymentMethod,
         needsReservation,
         atMillis,
+        null,
         null,
         null,
         null);
@@ -187,6 +190,7 @@ public record AmendOrder(
   public int level() {
     int level =
         laterDayMillis == null ? ForcedOperation.super.level() : FeatureLevel.PROMISED_PORTIONS;
+    level = booksLevel == null ? level : Math.max(level, booksLevel);
     return fulfilment == null || fulfilment.courierFee() == null
         ? level
         : Math.max(level, FeatureLevel.COURIER_PAY);

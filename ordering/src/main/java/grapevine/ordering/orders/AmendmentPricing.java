@@ -5,6 +5,7 @@ import grapevine.common.region.Region;
 import grapevine.common.region.Translator;
 import grapevine.ordering.Answer;
 import grapevine.ordering.FulfilmentType;
+import grapevine.ordering.migration.OldBooks;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.BuiltInCatalogueSearch;
 import grapevine.ordering.restaurants.DriverPolicy;
@@ -117,7 +118,8 @@ record AmendmentPricing(BasketQueryHandler baskets) {
         prepare.atMillis(),
         fulfilment,
         wantedAtMillis == null ? null : QuarterHour.of(wantedAtMillis),
-        laterDayMillis != null && laterDayMillis > prepare.atMillis() ? laterDayMillis : null);
+        laterDayMillis != null && laterDayMillis > prepare.atMillis() ? laterDayMillis : null,
+        OldBooks.levelOfChange(baskets.committed().level()));
   }
 
   /** Null if the recipient stays. */

@@ -117,7 +117,7 @@ public final class OrderAccount {
     reached = placed.firstStatus();
     List<PostingSequence.Step> steps =
         new PostingSequence(
-                events, journal, paying.hasAccountRule(), OldBooks.keepsNamedSequence(placed))
+                events, journal, paying.hasAccountRule(), OldBooks.olderItemsAreSorted(placed))
             .steps(paying, status);
     long heldPence =
         steps.contains(new PostingSequence.Lapse())
@@ -400,7 +400,7 @@ public final class OrderAccount {
   private PostingRules openAccount(long heldPence) {
     Cause cause = Cause.undated(EntryIds.SALE);
     PostingRules.Goods goods = numbers.goodsOf(contents);
-    boolean netsTax = OldBooks.netsAddedTax(placed);
+    boolean netsTax = OldBooks.olderChangesNetTax(placed);
     return ReleasedRefundRules.open(
         paying.book(), journal, cause, goods, placed.cashRounding(), heldPence, netsTax);
   }
@@ -448,6 +448,9 @@ public final class OrderAccount {
         waitingRemovals.add(operation);
       }
       return;
+    }
+    if (OldBooks.hasCurrentRules(operation)) {
+      rules.useCurrentRules();
     }
     if (operation instanceof CorrectPayments correction) {
       correct(correction);

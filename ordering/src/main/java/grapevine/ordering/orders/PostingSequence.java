@@ -3,6 +3,7 @@ package grapevine.ordering.orders;
 import static grapevine.ordering.state.LamportOrdered.BY_LAMPORT;
 
 import grapevine.common.Hash128;
+import grapevine.ordering.migration.OldBooks;
 import grapevine.ordering.migration.ReleasedJournal;
 import grapevine.ordering.migration.ReleasedOrders;
 import grapevine.ordering.payments.MoneyJournal;
@@ -44,22 +45,21 @@ final class PostingSequence {
   private final List<OrderProgress.Event> events;
   private final List<MoneyJournal.Item> items;
   private final boolean hasAccountRule;
-  private final boolean keepsNamedSequence;
+  private final boolean areOlderItemsSorted;
   private final Map<Integer, OrderProgress.Event> ofItems = new HashMap<>();
   private final Map<Integer, List<OrderProgress.Event>> beforeItems = new HashMap<>();
 
   /**
-   * @param keepsNamedSequence false for an older order, whose items name their events in no useful
-   *     sequence
+   * @param areOlderItemsSorted as {@link OldBooks#olderItemsAreSorted}
    */
   PostingSequence(
       List<OrderProgress.Event> events,
       MoneyJournal journal,
       boolean hasAccountRule,
-      boolean keepsNamedSequence) {
+      boolean areOlderItemsSorted) {
     this.events = events;
     this.hasAccountRule = hasAccountRule;
-    this.keepsNamedSequence = keepsNamedSequence;
+    this.areOlderItemsSorted = areOlderItemsSorted;
     items = journal.items();
     List<OrderProgress.Event> others = new ArrayList<>();
     for (OrderProgress.Event event : events) {
@@ -126,13 +126,27 @@ final class PostingSequence {
    */
   private Comparator<? super OrderProgress.Event> comparatorFor(
       List<OrderProgress.Event> some, int place) {
-    for (int item = place; keepsNamedSequence && item < items.size(); item++) {
+    for (int item = place; item < items.size(); item++) {
       List<Long> seen = items.get(item).seen();
-      if (seen != null && some.stream().allMatch(event -> seen.contains(nameOf(event)))) {
+      if (seen != null
+          && some.stream().allMatch(event -> seen.contains(nameOf(event)))
+          && isSorted(items.get(item))) {
         return Comparator.comparingInt(event -> seen.indexOf(nameOf(event)));
       }
     }
     return BY_LAMPORT;
+  }
+
+  /**
+   * An item with today's rules shows that by its kind, or by an event that it names.
+   */
+  private boolean isSorted(MoneyJournal.Item item) {
+    return areOlderItemsSorted
+        || item.kind() == MoneyJournal.Kind.REFUNDED
+        || item.kind() == MoneyJournal.Kind.SETTLED
+        || events.stream()
+            .filter(event -> OldBooks.hasCurrentRules(event.operation()))
+            .anyMatch(event -> item.seen().contains(nameOf(event)));
   }
 
   private boolean precedes(OrderProgress.Event event, OrderProgress.Event other) {
@@ -182,9 +196,14 @@ final class PostingSequence {
       if (seen != null && seen.contains(nameOf(event))) {
         break;
       }
-      if (seen == null
-          ? cause != null && precedes(cause, event)
-          : !hasMissedCorrectionAfter(event, latest)) {
+      // An older refund may name no events, but it was made before any event with today's rules.
+      boolean isOlderRefund =
+          ReleasedJournal.isReleased(items.get(latest))
+              && OldBooks.hasCurrentRules(event.operation());
+      if (isOlderRefund
+          || (seen == null
+              ? cause != null && precedes(cause, event)
+              : !hasMissedCorrectionAfter(event, latest))) {
         earliest = latest + 1;
       }
     }

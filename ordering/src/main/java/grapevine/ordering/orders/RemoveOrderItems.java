@@ -3,6 +3,7 @@ package grapevine.ordering.orders;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.migration.OldBooks;
 import java.util.List;
 
 /**
@@ -18,6 +19,7 @@ import java.util.List;
  *     lines. Empty, and then not written, if there are none
  * @param voidTap null, and then not written, unless the removal waits for a manager, or a manager
  *     has allowed one that waited (T9)
+ * @param booksLevel as in {@link AmendOrder}, and not written if it is null
  */
 public record RemoveOrderItems(
     String orderId,
@@ -27,7 +29,8 @@ public record RemoveOrderItems(
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byOperator,
     @JsonInclude(JsonInclude.Include.NON_NULL) ActorRole idCheckedBy,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> amendments,
-    @JsonInclude(JsonInclude.Include.NON_NULL) VoidTap voidTap)
+    @JsonInclude(JsonInclude.Include.NON_NULL) VoidTap voidTap,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Integer booksLevel)
     implements OrderEvent {
   /**
    * @param line the line's place in the order, from 0
@@ -56,7 +59,7 @@ public record RemoveOrderItems(
       Boolean byOperator,
       ActorRole idCheckedBy,
       List<String> amendments) {
-    this(orderId, lines, reason, atMillis, byOperator, idCheckedBy, amendments, null);
+    this(orderId, lines, reason, atMillis, byOperator, idCheckedBy, amendments, null, null);
   }
 
   /** Removes the given quantities only. */
@@ -83,12 +86,20 @@ public record RemoveOrderItems(
   /** The same removal, as one that waits for a manager or that a manager allows. */
   public RemoveOrderItems with(VoidTap tap, long nowMillis) {
     return new RemoveOrderItems(
-        orderId, lines, reason, nowMillis, byOperator, idCheckedBy, amendments, tap);
+        orderId, lines, reason, nowMillis, byOperator, idCheckedBy, amendments, tap, booksLevel);
+  }
+
+  /** The same removal, with the rules of the books that a cluster has at this feature level. */
+  public RemoveOrderItems madeAt(int level) {
+    Integer rules = OldBooks.levelOfChange(level);
+    return new RemoveOrderItems(
+        orderId, lines, reason, atMillis, byOperator, idCheckedBy, amendments, voidTap, rules);
   }
 
   @Override
   public int level() {
-    return voidTap == null ? OrderEvent.super.level() : FeatureLevel.WAITING_REMOVALS;
+    int level = voidTap == null ? OrderEvent.super.level() : FeatureLevel.WAITING_REMOVALS;
+    return booksLevel == null ? level : Math.max(level, booksLevel);
   }
 
   @Override

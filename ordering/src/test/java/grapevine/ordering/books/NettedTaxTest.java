@@ -36,7 +36,7 @@ class NettedTaxTest {
   }
 
   @Test
-  void an_order_of_an_earlier_release_keeps_its_postings() {
+  void a_change_of_an_earlier_release_keeps_its_postings() {
     SaleParts sold = soldAfterRefundAndTea(false);
 
     assertThat(sold.pricesPence()).isEqualTo(132);

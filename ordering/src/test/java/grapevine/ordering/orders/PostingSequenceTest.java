@@ -2,6 +2,7 @@ package grapevine.ordering.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.payments.MoneyJournal;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
@@ -22,6 +23,8 @@ class PostingSequenceTest {
           10,
           new RemoveOrderItems(
               "o", List.of(new RemoveOrderItems.RemainingQuantity(0, 1)), null, 0, null));
+  private static final OrderProgress.Event NEW_FIRST_ATTEMPT =
+      event(2, 10, ((RemoveOrderItems) FIRST_ATTEMPT.operation()).madeAt(FeatureLevel.KNOWN));
   private static final PostingSequence.Step REFUND = new PostingSequence.Journalled(0, null);
 
   @Test
@@ -34,12 +37,40 @@ class PostingSequenceTest {
   }
 
   @Test
-  void the_events_of_a_released_order_follow_their_lamport_timestamps() {
+  void the_events_that_an_unsorted_item_names_follow_their_lamport_timestamps() {
     assertThat(steps(false))
         .containsExactly(
             new PostingSequence.Causal(FIRST_ATTEMPT),
             new PostingSequence.Causal(HAND_OVER),
             REFUND);
+  }
+
+  @Test
+  void a_new_event_of_an_old_order_keeps_the_sequence_in_which_it_was_named() {
+    List<OrderProgress.Event> events = List.of(HAND_OVER, NEW_FIRST_ATTEMPT);
+
+    assertThat(steps(events, List.of(itemAfter(MoneyJournal.Kind.NOTES_ISSUED, events)), false))
+        .containsExactly(
+            new PostingSequence.Causal(HAND_OVER),
+            new PostingSequence.Causal(NEW_FIRST_ATTEMPT),
+            new PostingSequence.Journalled(0, null));
+  }
+
+  @Test
+  void a_new_refund_of_an_old_order_fixes_the_sequence_of_its_old_events() {
+    List<OrderProgress.Event> events = List.of(HAND_OVER, FIRST_ATTEMPT);
+
+    assertThat(steps(events, List.of(itemAfter(MoneyJournal.Kind.REFUNDED, events)), false))
+        .isEqualTo(steps(true));
+  }
+
+  @Test
+  void a_new_event_follows_an_old_refund_that_names_no_events() {
+    MoneyJournal.Item old =
+        new MoneyJournal.Item(MoneyJournal.Kind.REFUND_ONLINE, "re_1", 307, 0L, List.of());
+
+    assertThat(steps(List.of(NEW_FIRST_ATTEMPT), List.of(old), false))
+        .containsExactly(REFUND, new PostingSequence.Causal(NEW_FIRST_ATTEMPT));
   }
 
   @Test
@@ -63,29 +94,27 @@ class PostingSequenceTest {
             new PostingSequence.Journalled(1, null));
   }
 
-  private static List<PostingSequence.Step> steps(boolean keepsNamedSequence) {
+  private static List<PostingSequence.Step> steps(boolean areOlderItemsSorted) {
     List<OrderProgress.Event> events = List.of(HAND_OVER, FIRST_ATTEMPT);
-    return steps(events, List.of(refundAfter(events)), keepsNamedSequence);
+    return steps(events, List.of(refundAfter(events)), areOlderItemsSorted);
   }
 
   private static List<PostingSequence.Step> steps(
-      List<OrderProgress.Event> events, List<MoneyJournal.Item> items, boolean keepsNamedSequence) {
-    return new PostingSequence(events, new MoneyJournal(items), true, keepsNamedSequence)
+      List<OrderProgress.Event> events,
+      List<MoneyJournal.Item> items,
+      boolean areOlderItemsSorted) {
+    return new PostingSequence(events, new MoneyJournal(items), true, areOlderItemsSorted)
         .steps(PaymentState.NOT_ONLINE, OrderStatus.COMPLETED);
   }
 
   private static MoneyJournal.Item refundAfter(List<OrderProgress.Event> events) {
+    return itemAfter(MoneyJournal.Kind.REFUND_ONLINE, events);
+  }
+
+  private static MoneyJournal.Item itemAfter(
+      MoneyJournal.Kind kind, List<OrderProgress.Event> events) {
     List<Long> seen = events.stream().map(PostingSequence::nameOf).toList();
-    return new MoneyJournal.Item(
-        MoneyJournal.Kind.REFUND_ONLINE,
-        "auto-1",
-        307,
-        0L,
-        List.of(),
-        seen,
-        null,
-        false,
-        List.of());
+    return new MoneyJournal.Item(kind, "auto-1", 307, 0L, List.of(), seen, null, false, List.of());
   }
 
   private static OrderProgress.Event event(long id, long lamport, OrderEvent operation) {

@@ -304,7 +304,8 @@ final class CardStory {
     List<RemoveOrderItems.RemainingQuantity> left =
         List.of(new RemoveOrderItems.RemainingQuantity(COLA_LINE, customer.colas - 1));
     RemoveOrderItems removal =
-        new RemoveOrderItems(ORDER, left, null, NOW, isCorrection ? true : null);
+        new RemoveOrderItems(ORDER, left, null, NOW, isCorrection ? true : null)
+            .madeAt(order.level);
     return isCorrection
         ? correct(removal, Customer::removeCola)
         : make(removal, Customer::removeCola);

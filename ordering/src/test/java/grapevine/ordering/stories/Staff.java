@@ -151,13 +151,14 @@ record Staff(StoryReplica replica, Facts facts, Books screen) {
     int left = order().lines().get(line).quantity() - 1;
     makeOrCorrect(
         new RemoveOrderItems(
-            ORDER,
-            List.of(new RemoveOrderItems.RemainingQuantity(line, left)),
-            REASON,
-            NOW,
-            order().isCompleted() ? true : null,
-            null,
-            order().amendmentIds()));
+                ORDER,
+                List.of(new RemoveOrderItems.RemainingQuantity(line, left)),
+                REASON,
+                NOW,
+                order().isCompleted() ? true : null,
+                null,
+                order().amendmentIds())
+            .madeAt(replica.newest(it -> it.level())));
     return true;
   }
 

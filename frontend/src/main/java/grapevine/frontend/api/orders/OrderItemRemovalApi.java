@@ -109,13 +109,14 @@ record OrderItemRemovalApi(ClusterEndpointWrapper calls, PinCheck pins) {
     }
     RemoveOrderItems facts =
         new RemoveOrderItems(
-            order.id(),
-            body.lines(),
-            body.reason(),
-            call.nowMillis(),
-            isCorrection ? true : null,
-            null,
-            order.amendmentIds());
+                order.id(),
+                body.lines(),
+                body.reason(),
+                call.nowMillis(),
+                isCorrection ? true : null,
+                null,
+                order.amendmentIds())
+            .madeAt(call.level());
     return isCorrection
         ? OrderCommandApi.send(call, "shorten", body, facts, order)
             .thenCompose(durability -> OrderApi.changed(call))
@@ -157,7 +158,8 @@ record OrderItemRemovalApi(ClusterEndpointWrapper calls, PinCheck pins) {
           .with("orderStatus", order.status())
           .refused();
     }
-    RemoveOrderItems facts = RemoveOrderItems.failedIdCheck(order.id(), by, call.nowMillis());
+    RemoveOrderItems facts =
+        RemoveOrderItems.failedIdCheck(order.id(), by, call.nowMillis()).madeAt(call.level());
     return remove(call, "fail-id-check", body, facts, order, after);
   }
 

@@ -83,7 +83,7 @@ public record Payment(
     return accountRule != null;
   }
 
-  /** Whether it is from below feature level 13, and no update has changed it at that level. */
+  /** Whether it is an older record that {@link OldPayments} has not brought under today's rules. */
   public boolean hasOlderRules() {
     return surprises == null;
   }

@@ -11363,8 +11363,8 @@ components:
         removed dishes from a completed order. CANCELLATION: an order with a sale came to nothing; it has the time of the sale unless an operator
         cancelled a completed order. If a concurrent completion or cancellation wins, a second CANCELLATION with opposite amounts reverses it.
         REFUND: money went back; it reduces the sale unless a correction or cancellation has done so. REFUND_FAILED:
-        that money came back or never left, and is owed. REFUND_REPAID: it was paid after all; only this entry can
-        come before the sale of an order for a later day. REFUND_UNEXPLAINED: Stripe paid out money that no
+        that money came back or never left, and is owed. REFUND_REPAID: it was paid after all. Only the entries of a refund in person
+        can come before the sale of an order for a later day. REFUND_UNEXPLAINED: Stripe paid out money that no
         REFUND explains. SETTLEMENT: a manager settled a surprise. REFUND_CANCELLED, only from before 0.9.0: a refund was reversed. DISPUTE and
         DISPUTE_WON: a bank took money back, or returned it; the sale and its tax stay. ADJUSTMENT: see `cashUpDay`. Whatever happened to an old order
         before the ledger existed has the time of its sale. CASH_ROUNDING: what was gained or lost because cash is rounded, in `roundingPence`. An order that is handed

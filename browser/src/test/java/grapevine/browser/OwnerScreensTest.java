@@ -264,6 +264,9 @@ class OwnerScreensTest {
     show("ledger");
     browser.click(Workers.press(sale, "start-refund"));
     browser.find("[data-refund-line='0']");
+    browser.click("[data-do=refund-all]");
+    browser.type("[data-refund=amount]", "0,10");
+    assertThat(browser.property("[data-refund-line='0']", "value")).isEqualTo("0");
 
     browser.click("[data-do=refund-all]");
     browser.find("[data-refund=quote] strong");

@@ -62,7 +62,9 @@ final class Trattoria extends OpenShop {
         .asText();
   }
 
-  /** A new voucher pays for all of the dish, and the customer gives a tip. Returns the order's id. */
+  /**
+   * A new voucher pays for all of the dish, and the customer gives a tip. Returns the order's id.
+   */
   String sellForVoucher(String dish) {
     at("POST", "/vouchers", "{'code':'TREAT','discountPence':5000,'limit':1}");
     String sale =

@@ -61,6 +61,8 @@ function itemChoice(changed, freeChanged) {
   /** @type {{line: number | null, isFree: boolean, input: HTMLSelectElement}[]} */
   let rows = [];
   let offered = '';
+  // What the button for the whole amount has chosen must not stay with a smaller one.
+  let isFreeChosenByButton = false;
   const picked = (some = rows) => some.map(({line, input}) => ({line, quantity: Number(input.value)})).filter(each => each.quantity > 0);
   /** @type {ReturnType<typeof field> | null} */
   let tip = null;
@@ -83,10 +85,12 @@ function itemChoice(changed, freeChanged) {
     chooseForWholeOrder() {
       if (pricedRows().every(({line}) => line === null)) {
         freeRows().forEach(({input}) => (input.selectedIndex = input.length - 1));
+        isFreeChosenByButton = true;
       }
     },
     clear({keepsFree = false} = {}) {
-      (keepsFree ? pricedRows() : rows).forEach(({input}) => (input.value = '0'));
+      (keepsFree && !isFreeChosenByButton ? pricedRows() : rows).forEach(({input}) => (input.value = '0'));
+      isFreeChosenByButton = false;
       if (tip) {
         tip.input.value = '';
         tip.input.setCustomValidity('');

@@ -19,7 +19,7 @@ public final class Account {
   private SaleParts credited = SaleParts.NONE;
   private int creditNotes;
   private int issuedNotes;
-  private boolean doNotesWait;
+  private boolean zeroNotesWaitForSequence;
   private long paymentRoundingPence;
   private long refundRoundingPence;
   private long owedPence;
@@ -96,7 +96,7 @@ public final class Account {
 
   /** From now on, a note with a total of 0 is issued only when the sequence is fixed. */
   void letNotesWait() {
-    doNotesWait = true;
+    zeroNotesWaitForSequence = true;
   }
 
   void fixSequence() {
@@ -125,7 +125,7 @@ public final class Account {
         OldBooks.renumberNote(entries, entry.credit().number(), creditNotes);
       }
       // An older refund has fixed no sequence, so the note of an older change was shown at once.
-      if (entry.credit().pence() != 0 || !doNotesWait) {
+      if (entry.credit().pence() != 0 || !zeroNotesWaitForSequence) {
         issuedNotes = creditNotes;
       }
     }

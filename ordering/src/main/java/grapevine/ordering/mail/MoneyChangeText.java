@@ -82,8 +82,13 @@ record MoneyChangeText(Notification notification, Order order, Translator transl
           sum);
     }
     if (refund.state() == Refund.State.STOPPED) {
-      return translator.text(
-          "The refund of {{amount}} did not go through, so it will not reach your account.", sum);
+      // Without a debt, the same money may be arriving through another refund.
+      return order.balance().owedPence() > 0
+          ? translator.text(
+              "The refund of {{amount}} did not go through, so it will not reach your account.",
+              sum)
+          : translator.text(
+              "One refund of {{amount}} was stopped, but nothing more is owed to you.", sum);
     }
     return refund.state() == Refund.State.BY_HAND
         ? translator.text("The restaurant gives you {{amount}} back itself.", sum)

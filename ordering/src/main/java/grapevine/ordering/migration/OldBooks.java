@@ -44,7 +44,10 @@ public final class OldBooks {
     return level < FeatureLevel.RULES_OF_CHANGES ? null : FeatureLevel.RULES_OF_CHANGES;
   }
 
-  /** Whether the event changes what is sold or paid, and was made at level 13 or later. */
+  /**
+   * Whether the event changes what is sold or paid, and was made at level 13 or later. A hand-over
+   * has a tap id only since then.
+   */
   public static boolean hasCurrentRules(OrderEvent event) {
     return (event instanceof AmendOrder amend && amend.booksLevel() != null)
         || (event instanceof RemoveOrderItems removal && removal.booksLevel() != null)

@@ -182,6 +182,8 @@ public record CorrectionRules(
                 + tipFromDoorPence(tipPence, left);
       }
       byLine = lines.isEmpty() ? null : new RefundOrder.ByLine(lines, left.journalItems());
+    } else if (request.pence() == null && mostPence == balance.refundablePence()) {
+      byLine = freeDishesOfWholeOrder(left);
     }
     allocation.take(latePence, pence - latePence, isByAmount ? 0 : roundingPence);
     if (mostPence == 0) {
@@ -203,6 +205,18 @@ public record CorrectionRules(
                   "/lines", "The customer has paid nothing for these dishes."));
     }
     return new PreparedCorrection(update(request, allocation.pence(), byLine), transfers, null);
+  }
+
+  /**
+   * A request for all that is left is for the whole order. Its amount takes free dishes along with
+   * the paid ones, so the refund names them only if no paid dish is left.
+   */
+  private static RefundOrder.@Nullable ByLine freeDishesOfWholeOrder(Refundable left) {
+    List<RefundedLine> free =
+        left.freeLines().stream().map(it -> new RefundedLine(it.line(), it.quantity())).toList();
+    return free.isEmpty() || !left.lines().isEmpty()
+        ? null
+        : new RefundOrder.ByLine(free, left.journalItems());
   }
 
   /**

@@ -18,7 +18,8 @@ public final class HandOvers {
    * What a further hand-over means for the account.
    *
    * @param counts whether it is now the one that counts
-   * @param reversed the hand-over whose payments no longer count, which can be the new one
+   * @param reversed the earlier hand-over if the new one replaces it, or else the new one. Null if
+   *     no payment is reversed
    * @param tipChangePence how much the tip at the door has risen. Can be negative
    */
   record Effect(boolean counts, @Nullable HandOver reversed, long tipChangePence) {}

@@ -116,8 +116,8 @@ public record OrderEventSendState(
       boolean isHeldBack =
           refund.state() == Refund.State.CANCELLED && !paymentRecord.statement().has(refund);
       // The mail about an order that has come to nothing names its refund as soon as it is decided.
-      boolean mayBePromised = status.isLost() && paymentRecord.isUnsettled();
-      if (isHeldBack && refund.hasNoOrderEvent() && !mayBePromised) {
+      boolean mayCustomerExpectIt = status.isLost() && paymentRecord.isUnsettled();
+      if (isHeldBack && refund.hasNoOrderEvent() && !mayCustomerExpectIt) {
         // Nobody has heard of it.
         continue;
       }

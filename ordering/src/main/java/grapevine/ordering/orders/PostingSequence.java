@@ -138,7 +138,8 @@ final class PostingSequence {
   }
 
   /**
-   * An item with today's rules shows that by its kind, or by an event that it names.
+   * Whether the item names its events by their Lamport timestamps. Every new item does, and is
+   * recognised by its kind or by a new event that it names.
    */
   private boolean isSorted(MoneyJournal.Item item) {
     return areOlderItemsSorted

@@ -16,13 +16,21 @@ public record RefundedDishes(OrderAccount order) {
    * with paid dishes that are refunded by amount, because only the whole amount takes all of those.
    */
   public boolean areAll() {
-    List<Integer> dishes = dishes();
+    List<Integer> dishes = dishesOf(order.contents());
     if (dishes.isEmpty()
         || dishes.stream().anyMatch(it -> order.rules().soldPence(order.numberOfLine(it)) > 0)) {
       return false;
     }
     List<Integer> unnamed = dishes.stream().filter(it -> unnamedPortions(it) > 0).toList();
-    return unnamed.isEmpty() || !unnamed.stream().allMatch(this::isFree);
+    boolean isPaidDishRefundedByAmount =
+        unnamed.stream().anyMatch(it -> !isFree(it, order.contents()));
+    return unnamed.isEmpty() || isPaidDishRefundedByAmount;
+  }
+
+  /** Whether discounts have paid a dish in full. No posting shows whether such a dish is sold. */
+  public static boolean hasFreeDish(OrderContents contents) {
+    return contents.discountPence() > 0
+        && dishesOf(contents).stream().anyMatch(place -> isFree(place, contents));
   }
 
   /** The free dishes that a refund can still name. */
@@ -30,15 +38,15 @@ public record RefundedDishes(OrderAccount order) {
     if (order.rules().isCancelled()) {
       return List.of();
     }
-    return dishes().stream()
-        .filter(place -> isFree(place) && unnamedPortions(place) > 0)
+    return dishesOf(order.contents()).stream()
+        .filter(place -> isFree(place, order.contents()) && unnamedPortions(place) > 0)
         .map(place -> new RefundableLine(place, unnamedPortions(place), 0))
         .toList();
   }
 
   /** The places of the lines that have a price on the menu. */
-  private List<Integer> dishes() {
-    List<QuotedLine> lines = order.contents().lines();
+  private static List<Integer> dishesOf(OrderContents contents) {
+    List<QuotedLine> lines = contents.lines();
     return IntStream.range(0, lines.size())
         .filter(place -> lines.get(place).linePence() > 0)
         .boxed()
@@ -49,8 +57,8 @@ public record RefundedDishes(OrderAccount order) {
     return order.rules().refundablePortions(order.numberOfLine(place));
   }
 
-  private boolean isFree(int place) {
-    return order.contents().breakdown().lines().stream()
+  private static boolean isFree(int place, OrderContents contents) {
+    return contents.breakdown().lines().stream()
         .noneMatch(it -> it.line() != null && it.line() == place && it.grossPence() > 0);
   }
 }

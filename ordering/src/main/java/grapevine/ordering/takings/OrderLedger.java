@@ -7,6 +7,7 @@ import grapevine.ordering.BusinessDay;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.books.Entry;
 import grapevine.ordering.books.EntryKind;
+import grapevine.ordering.migration.ReleasedJournal;
 import grapevine.ordering.orders.OrderAccount;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.orders.OrderTiming;
@@ -106,16 +107,20 @@ public record OrderLedger(OrderAccount order, ZoneId zone) {
         : millisOf(entry);
   }
 
-  /** The rounding of cash is an entry of its own, with the cause of its refund. */
+  /**
+   * The rounding of cash is an entry of its own, with the cause of its refund. An older refund
+   * stays on the day that its release showed, because cash-ups have counted on that.
+   */
   private boolean isRefundInPerson(Entry.Cause cause) {
-    return cause.refundId() != null
+    return order.journal().items().stream()
+            .anyMatch(it -> it.id().equals(cause.refundId()) && !ReleasedJournal.isReleased(it))
         && booked().stream()
             .filter(entry -> entry.cause().equals(cause))
             .flatMap(entry -> entry.transfers().stream())
             .anyMatch(it -> it.method() != ONLINE && it.method() != UNPAID);
   }
 
-  /** The time of an entry for credit notes and statements, which have nothing before its sale. */
+  /** The time of an entry, or that of its sale if that is later. Statements count by it. */
   long millisOf(Entry entry) {
     long orderMillis = soldAtMillis();
     return Math.max(orderMillis, Objects.requireNonNullElse(entry.cause().atMillis(), orderMillis));

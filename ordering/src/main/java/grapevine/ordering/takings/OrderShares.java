@@ -134,14 +134,14 @@ final class OrderShares {
   private Shares shares(OrderContents contents, boolean isFreeFoodRefunded) {
     long sharedFoodPence = kept.shared().foodPence();
     long sharedServiceFeePence = kept.shared().serviceFeePence();
-    boolean isFree = isFoodFree(contents) && !isFreeFoodRefunded;
+    boolean isFreeFoodSold = RefundedDishes.hasFreeDish(contents) && !isFreeFoodRefunded;
     boolean isSold =
         sharedFoodPence + sharedServiceFeePence + deliveryFeePence + tipPence > 0
-            || (isFoodFree(ledger.order().contents())
+            || (RefundedDishes.hasFreeDish(ledger.order().contents())
                 && !isFreeFoodRefunded
                 && !ledger.order().status().isLost());
     // A customer whose dishes are all refunded can use the voucher again.
-    boolean isVoucherUsed = hasOperatorsVoucher && isSold && (foodPence > 0 || isFree);
+    boolean isVoucherUsed = hasOperatorsVoucher && isSold && (foodPence > 0 || isFreeFoodSold);
     // Whoever has offered free delivery pays for it, and not the courier.
     long waivedPence = isSold ? AppliedOffer.deliveryPence(contents.offers()) : 0;
     Shares amounts =
@@ -160,12 +160,6 @@ final class OrderShares {
     return amounts.under(terms, false);
   }
 
-  /** Food that discounts have paid in full has no postings that could show whether it is sold. */
-  private static boolean isFoodFree(OrderContents contents) {
-    long offFoodPence = contents.discountPence() - AppliedOffer.deliveryPence(contents.offers());
-    return contents.subtotalPence() > 0 && offFoodPence == contents.subtotalPence();
-  }
-
   /**
    * An older order lists no offers, so its discount is its voucher's. A sale from a device can have
    * a discount that nothing explains, which is the restaurant's.
@@ -181,7 +175,8 @@ final class OrderShares {
 
   /** The entry that has taken back the last of the free food. Beyond the last entry if none has. */
   private int freeFoodRefund(List<Entry> entries) {
-    if (!isFoodFree(ledger.order().contents()) || !new RefundedDishes(ledger.order()).areAll()) {
+    if (!RefundedDishes.hasFreeDish(ledger.order().contents())
+        || !new RefundedDishes(ledger.order()).areAll()) {
       return entries.size();
     }
     int last = entries.size() - 1;

@@ -61,7 +61,8 @@ record SurpriseApi(ClusterEndpointWrapper calls) {
   }
 
   /**
-   * The body is what was stored: the first try checks its amounts, and the cluster a retry's hash.
+   * Answers with the request's body, which is what was stored. The first try must match the offered
+   * amounts, and the cluster refuses a retry that differs from it.
    */
   private static CompletableFuture<Reply> settle(ApiCallContext call) {
     Request body = call.body(Request.class);

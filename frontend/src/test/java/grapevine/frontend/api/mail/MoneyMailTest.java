@@ -333,10 +333,14 @@ class MoneyMailTest {
 
     assertThat(sent())
         .satisfiesExactlyInAnyOrder(
-            text -> assertThat(text).contains("refund of £2.15 did not go through"),
+            text ->
+                assertThat(text).contains("refund of £2.15 was stopped, but nothing more is owed"),
             text -> assertThat(text).contains("£2.15 goes back"))
         .allSatisfy(
-            text -> assertThat(text).contains("have paid £18.20.").doesNotContain("Ask the"));
+            text ->
+                assertThat(text)
+                    .contains("have paid £18.20.")
+                    .doesNotContain("Ask the", "will not reach"));
   }
 
   @Test

@@ -120,7 +120,29 @@ class VouchersAndRefundsInStatementsTest {
   @Test
   void a_voucher_that_has_paid_all_the_food_stays_when_the_fees_are_refunded() {
     String id = delivered(basket("CASH").put("voucher", "SORRY"));
+    JsonNode order = done(oak.owner().get("/v1/orders/" + id));
+    refund(id, ",'pence':" + order.at("/balance/refundablePence").asInt());
+
+    assertThat(shares("/vouchers/owedPence", "/orders")).containsExactly(-PIE, 1);
+  }
+
+  @Test
+  void a_refund_of_the_whole_order_takes_back_the_food_that_a_voucher_has_paid() {
+    String id = delivered(basket("CASH").put("voucher", "SORRY"));
     refund(id, "");
+
+    assertThat(shares("/vouchers/owedPence", "/orders")).containsExactly(0, 0);
+  }
+
+  @Test
+  void a_voucher_that_has_paid_all_the_food_stays_when_an_added_dish_is_refunded() {
+    String id =
+        oak.accept("ann", oak.shop.basket(oak.pie).put("voucher", "SORRY")).path("id").asText();
+    String salad = "{'lines':[{'itemId':'" + oak.salad + "','quantity':1}]}";
+    done(oak.owner().post("/v1/orders/" + id + "/amend", salad));
+    oak.handOver(id, null);
+
+    refund(id, ",'lines':[{'line':1,'quantity':1}]");
 
     assertThat(shares("/vouchers/owedPence", "/orders")).containsExactly(-PIE, 1);
   }

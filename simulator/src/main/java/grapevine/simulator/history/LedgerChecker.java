@@ -204,12 +204,8 @@ public final class LedgerChecker {
     }
     checkReturnedOnce(order, money.refundsByStaff(), paid, what);
     long keptPence = balance(left, PAID) - order.balance().owedPence();
-    // Nothing keeps the provider from refunding what staff have repaid, but a manager must see it.
-    require(
-        keptPence >= 0 || money.purchase().wasSettled(),
-        WRONG_MONEY,
-        what,
-        "has refunded too much");
+    Map<String, Long> settled = post(entries, isOwn.and(it -> it.kind() == EntryKind.SETTLEMENT));
+    checkSettled(-balance(settled, PAID), keptPence, money.purchase(), what);
 
     if (status.isLost()) {
       checkSoldAtMost(0, left, what);
@@ -293,6 +289,19 @@ public final class LedgerChecker {
         what,
         "is booked on a later day than it was handed over",
         own);
+  }
+
+  /** The provider can refund what staff have repaid, but a manager must have seen that excess. */
+  static void checkSettled(
+      long paidOutPence, long keptPence, ObservedPurchase purchase, Object what) {
+    require(
+        paidOutPence == purchase.settledPence(),
+        WRONG_MONEY,
+        what,
+        "has paid out " + paidOutPence + "p in settlements of " + purchase.settledPence() + "p");
+    long seenPence =
+        purchase.lastOffer().map(it -> it.paidPence() - it.givenBackPence()).orElse(0L);
+    require(keptPence >= Math.min(0, seenPence), WRONG_MONEY, what, "has refunded too much");
   }
 
   /** The till and the terminal have paid out what staff were told to. Returns those refunds. */

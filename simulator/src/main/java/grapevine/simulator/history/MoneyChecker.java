@@ -1,6 +1,7 @@
 package grapevine.simulator.history;
 
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.books.ReportedPaymentMethod;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderStatus;
@@ -98,14 +99,29 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
     return Math.max(0, refundedPence() + purchase.repaidPence() - takenPence());
   }
 
+  /** Only the provider can cause an excess, so no settlement or later refund may add to this. */
+  private long seenExcessPence() {
+    long seenPence =
+        seenByManager()
+            .filter(it -> it.payment() == ReportedPaymentMethod.ONLINE)
+            .filter(it -> it.state() != Refund.State.STOPPED)
+            .mapToLong(OrderPayment.Refunded::pence)
+            .sum();
+    return Math.max(0, seenPence - takenPence());
+  }
+
+  private Stream<OrderPayment.Refunded> seenByManager() {
+    return purchase.lastOffer().stream().flatMap(offer -> offer.refunds().stream());
+  }
+
   /** The order is finished, and the cluster has nothing more to do about it. */
   public void checkAtRest(Order order, OrderStatus status) {
     check();
     checkAsked(order);
     require(
-        excessPence() == 0 || purchase.wasSettled(),
+        excessPence() <= seenExcessPence(),
         OVER_REFUND,
-        "too much went back, and nobody was asked",
+        excessPence() + "p too much went back, of which a manager saw " + seenExcessPence() + "p",
         order);
     require(
         pages.stream().noneMatch(page -> page.stage() == Stage.HELD),
@@ -267,10 +283,13 @@ public record MoneyChecker(ObservedPurchase purchase, List<ProviderStatus> pages
   /** Otherwise somebody refunds it again, or nobody repays it. */
   private void checkShown(Refunded made, Order order) {
     Refund.State shown = shown(made.id(), order);
+    boolean isSettled =
+        seenByManager()
+            .anyMatch(it -> it.id().equals(made.id()) && it.state() == Refund.State.STOPPED);
     boolean isRight =
         made.movesMoney()
             ? shown == made.state() && !purchase.isRepaid(made.id())
-            : shown == Refund.State.FAILED || purchase.isRepaid(made.id()) || purchase.wasSettled();
+            : shown == Refund.State.FAILED || purchase.isRepaid(made.id()) || isSettled;
     require(
         isRight,
         made.movesMoney() ? DOUBLED : LOST,

@@ -11,6 +11,7 @@ import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -31,7 +32,9 @@ public final class ObservedPurchase {
   private boolean hasChosenTheDoor;
   private final List<CallId> endings = new ArrayList<>();
   private final Map<String, Long> settling = new TreeMap<>();
-  private int settlements;
+  // What the manager saw for each settlement that counts, by the version of the account.
+  private final NavigableMap<Integer, SettlementOffer> offers = new TreeMap<>();
+  private long settledPence;
   private long loweredPence;
   private long setOffPence;
   private long leftDuePence;
@@ -90,7 +93,8 @@ public final class ObservedPurchase {
   }
 
   public void settled(SettlePayment update, SettlementOffer before) {
-    settlements++;
+    offers.put(update.version(), before);
+    settledPence += update.outcome().refundPence();
     long raisedPence = update.outcome().soldPence() - before.soldPence();
     loweredPence += Math.max(0, -raisedPence);
     setOffPence += Math.max(0, before.owedPence() - update.outcome().refundPence() - raisedPence);
@@ -104,8 +108,14 @@ public final class ObservedPurchase {
     return settling.getOrDefault(refundId, 0L) == pence;
   }
 
-  boolean wasSettled() {
-    return settlements > 0;
+  /** What a manager saw last. Any later report that differs needs another settlement. */
+  Optional<SettlementOffer> lastOffer() {
+    return Optional.ofNullable(offers.lastEntry()).map(Map.Entry::getValue);
+  }
+
+  /** What managers have decided to give back in settlements. */
+  long settledPence() {
+    return settledPence;
   }
 
   /** What settlements have taken off the price. */

@@ -6,18 +6,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import grapevine.common.Hash128;
 import grapevine.common.Json;
+import grapevine.ordering.DerivedIds;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.books.Entry;
+import grapevine.ordering.books.EntryKind;
+import grapevine.ordering.books.Settlement;
 import grapevine.ordering.books.Transfer;
 import grapevine.ordering.orders.Correction;
 import grapevine.ordering.orders.HandOverRequest;
 import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderPayment;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.SettlementOffer;
 import grapevine.ordering.payments.ProviderStatus;
 import grapevine.ordering.payments.ProviderStatus.Refunded;
 import grapevine.ordering.payments.ProviderStatus.Stage;
 import grapevine.ordering.payments.Refund;
+import grapevine.ordering.payments.SettlePayment;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Mainly the checks that hold at all times. Mutants show that those at rest find their bugs. */
@@ -99,7 +108,42 @@ class MoneyCheckerTest {
     MoneyChecker checker = checker(taken(800, refund("re_1", 730)));
 
     assertThatThrownBy(() -> checker.checkAtRest(order("", "", 0, 0, 0), OrderStatus.COMPLETED))
-        .hasMessageContaining("too much went back, and nobody was asked");
+        .hasMessageContaining("30p too much went back, of which a manager saw 0p");
+  }
+
+  @Test
+  void a_settlement_explains_only_the_excess_that_its_manager_saw() {
+    purchase.repaid("first", 100);
+    settle(shown("first", 100, Refund.State.BY_HAND), shown("re_1", 730, Refund.State.DONE));
+    MoneyChecker seen = checker(taken(800, refund("re_1", 730)));
+    MoneyChecker more = checker(taken(800, refund("re_1", 730), refund("re_2", 1)));
+    Order order = reopened("BY_HAND", 0, 0, 0);
+
+    assertThatCode(() -> seen.checkAtRest(order, OrderStatus.EXPIRED)).doesNotThrowAnyException();
+    assertThatThrownBy(() -> more.checkAtRest(order, OrderStatus.EXPIRED))
+        .hasMessageContaining("31p too much went back, of which a manager saw 30p");
+  }
+
+  @Test
+  void a_settlement_does_not_explain_a_refund_that_fails_after_it() {
+    settle(shown("first", 100, Refund.State.PENDING));
+    MoneyChecker checker = checker(taken(800, new Refunded("first", 100, Refund.State.FAILED, 1)));
+
+    assertThatThrownBy(
+            () -> checker.checkAtRest(reopened("STOPPED", 0, 0, 0), OrderStatus.EXPIRED))
+        .hasMessageContaining("refund-lost");
+  }
+
+  @Test
+  void the_ledger_pays_out_what_a_manager_has_decided_and_has_no_excess_beyond_what_they_saw() {
+    settle(shown("re_1", 830, Refund.State.DONE));
+
+    assertThatCode(() -> LedgerChecker.checkSettled(0, -30, purchase, "order"))
+        .doesNotThrowAnyException();
+    assertThatThrownBy(() -> LedgerChecker.checkSettled(0, -31, purchase, "order"))
+        .hasMessageContaining("has refunded too much");
+    assertThatThrownBy(() -> LedgerChecker.checkSettled(1, -30, purchase, "order"))
+        .hasMessageContaining("has paid out 1p in settlements of 0p");
   }
 
   @Test
@@ -129,6 +173,21 @@ class MoneyCheckerTest {
   private MoneyChecker refundedAt(String time) {
     return checker(
         taken(800, new Refunded("auto-1", 800, Refund.State.DONE, Rfc3339.toMillis(time))));
+  }
+
+  /** A manager sees these refunds of a cancelled order, and gives nothing more back. */
+  private void settle(OrderPayment.Refunded... seen) {
+    long pence = Stream.of(seen).mapToLong(OrderPayment.Refunded::pence).sum();
+    Settlement.Outcome outcome = new Settlement.Outcome(0, 0, 0);
+    Entry entry = Entry.moving(Entry.Cause.undated("settled"), EntryKind.SETTLEMENT, List.of());
+    String orderId = DerivedIds.orderId(new Hash128(1, 2));
+    purchase.settled(
+        new SettlePayment(orderId, "r", "id", outcome, null, entry, 1, List.of(), 1),
+        new SettlementOffer(0, 800, pence, 0, 0, List.of(seen), List.of(outcome), null));
+  }
+
+  private static OrderPayment.Refunded shown(String id, long pence, Refund.State state) {
+    return new OrderPayment.Refunded(id, pence, state, null, null, false, ONLINE, null);
   }
 
   private void handOver(Order screen) {

@@ -48,18 +48,28 @@ final class PaymentSimulation {
    * @throws InvariantViolated a promise was broken
    */
   static Simulation.Result run(long seed, Function<MemberId, Disk> newDisk, TraceListener trace) {
-    return run(seed, PaymentMix.USUAL, newDisk, trace);
+    return run(seed, "payments", PaymentMix.USUAL, newDisk, trace);
   }
 
   /** Another run of the seed, in which people and the provider often act at the same time. */
   static Simulation.Result runRaces(
       long seed, Function<MemberId, Disk> newDisk, TraceListener trace) {
-    return run(seed, PaymentMix.RACES, newDisk, trace);
+    return run(seed, "races", PaymentMix.RACES, newDisk, trace);
+  }
+
+  /** Another run of the seed, in which most customers tip, and staff correct and refund tips. */
+  static Simulation.Result runTips(
+      long seed, Function<MemberId, Disk> newDisk, TraceListener trace) {
+    return run(seed, "tips", PaymentMix.TIPS, newDisk, trace);
   }
 
   private static Simulation.Result run(
-      long seed, PaymentMix mix, Function<MemberId, Disk> newDisk, TraceListener trace) {
-    SeededRandom random = new SeededRandom(seed).fork(mix.stagesRaces() ? "races" : "payments");
+      long seed,
+      String name,
+      PaymentMix mix,
+      Function<MemberId, Disk> newDisk,
+      TraceListener trace) {
+    SeededRandom random = new SeededRandom(seed).fork(name);
     EnumSet<FaultKind> kinds = FaultInjector.draw(random.fork("fault kinds"));
     // Payments need a high feature level, and most upgrades end only after the load.
     kinds.remove(FaultKind.OTHER_RELEASE);

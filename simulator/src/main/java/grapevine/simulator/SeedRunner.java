@@ -20,7 +20,8 @@ import java.util.stream.IntStream;
  * Runs all simulations of one seed. Every seed is simulated with in-memory disks. Every twentieth
  * seed runs again with the real SQLite code, and must take exactly the same steps. One seed in
  * twenty also simulates restoring a cluster from a backup. Every third seed has a second run, in
- * which customers pay online. One in four of those has another such run, with many races.
+ * which customers pay online. One in four of those has another such run, with many races, and one
+ * in four has one with many tips.
  */
 final class SeedRunner {
   static final int SQLITE_EVERY = 20;
@@ -30,10 +31,13 @@ final class SeedRunner {
   /** Which one of every twenty seeds also restores a cluster from a backup. */
   private static final int RESTORED = 10;
 
-  private static final int RACES_EVERY = 4 * PAYMENTS_EVERY;
+  private static final int EXTRA_RUN_EVERY = 4 * PAYMENTS_EVERY;
 
   /** Which one of every twelve seeds also has a run with races. */
   private static final int RACING = 3 * PAYMENTS_EVERY;
+
+  /** Which one of every twelve seeds also has a run with tips. */
+  private static final int TIPPING = PAYMENTS_EVERY;
 
   private SeedRunner() {}
 
@@ -68,7 +72,10 @@ final class SeedRunner {
 
   /** The runs with payments that follow the seed's main run, apart from a restore. */
   static List<Run> paymentRuns(long seed) {
-    if (seed % RACES_EVERY == RACING) {
+    if (seed % EXTRA_RUN_EVERY == TIPPING) {
+      return List.of(PaymentSimulation::run, PaymentSimulation::runTips);
+    }
+    if (seed % EXTRA_RUN_EVERY == RACING) {
       return List.of(PaymentSimulation::run, PaymentSimulation::runRaces);
     }
     return hasPayments(seed) ? List.of(PaymentSimulation::run) : List.of();

@@ -1,9 +1,11 @@
 package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.orders.CommandRefusal;
+import grapevine.ordering.orders.CorrectPayments;
 import grapevine.ordering.orders.Correction;
 import grapevine.ordering.orders.CorrectionRules;
 import grapevine.ordering.orders.Order;
@@ -120,6 +122,11 @@ record Corrections(PaymentWorkload workload, SequentialClient staff, Order seen)
       return new Correction.Refunding(
           left.overpaidPence(), "Sold out", null, null, method, shownSometimes());
     }
+    Long tipPence = left.tipPence();
+    if (tipPence != null && workload.changesTip(FeatureLevel.TIP_REFUNDS)) {
+      long pence = random.chance(0.5) ? tipPence : random.between(1, tipPence);
+      return new Correction.Refunding(null, "Rude", null, null, pence, method, shownSometimes());
+    }
     if (left.lines().isEmpty() || !random.chance(shareByLine)) {
       Long pence = random.chance(0.2) ? null : Long.valueOf(random.between(1, 4) * 50L);
       return new Correction.Refunding(pence, "Cold", null, null, method, shownSometimes());
@@ -208,6 +215,7 @@ record Corrections(PaymentWorkload workload, SequentialClient staff, Order seen)
     } else if (request instanceof Correction.Refunding refund) {
       workload.reached(CoverageMark.REFUND_GRANTED);
       workload.reachedIf(refund.lines() != null, CoverageMark.REFUNDED_BY_LINE);
+      workload.reachedIf(refund.tipPence() != null, CoverageMark.TIP_REFUNDED);
       workload.reachedIf(refund.deliveryFee() != null, CoverageMark.FEE_REFUNDED);
       workload.reachedIf(prepared.transfers().size() > 1, CoverageMark.REFUND_SPANNED_PAYMENTS);
       workload.reachedIf(
@@ -216,6 +224,9 @@ record Corrections(PaymentWorkload workload, SequentialClient staff, Order seen)
     } else {
       boolean isVoid = request instanceof Correction.Voiding;
       workload.reached(isVoid ? CoverageMark.SALE_VOIDED : CoverageMark.PAYMENTS_CORRECTED);
+      workload.reachedIf(
+          prepared.update() instanceof CorrectPayments it && it.tip() != null,
+          CoverageMark.TIP_CORRECTED);
     }
   }
 }

@@ -59,10 +59,11 @@ final class CounterStaff {
   static final int DAYS_AHEAD = 3;
   private static final long OLD_PRICE_MORE_PENCE = 30;
   private static final long OFFLINE_MILLIS = TimeUnit.MINUTES.toMillis(5);
-  private static final int SALES_MAX = 3;
   private static final int CASH_STEP = 5;
+  private static final List<Long> RIGHT_TIPS_PENCE = List.of(0L, 20L, 33L, 120L);
   private static final int PIE_LINE = 1;
   private static final long PAUSE_MICROS = 200 * VirtualTimeScheduler.MILLI;
+  private static final long SELLING_MICROS = 12 * PAUSE_MICROS;
 
   private final PaymentWorkload workload;
   private final SequentialClient till;
@@ -88,9 +89,10 @@ final class CounterStaff {
         (edit, then) -> till.update(request(edit.getClass().getSimpleName(), edit), then, () -> {}),
         () -> {
           isOpen = true;
-          for (int i = 0; i < SALES_MAX; i++) {
+          int count = workload.mix.counterSales();
+          for (int i = 0; i < count; i++) {
             String key = "sale " + i;
-            till.after((1 + 4L * i) * PAUSE_MICROS, () -> price(workload.beside(till), key));
+            till.after(PAUSE_MICROS + SELLING_MICROS * i / count, () -> price(workload.beside(till), key));
           }
         });
   }
@@ -224,7 +226,7 @@ final class CounterStaff {
                 FulfilmentType.COLLECTION,
                 prepared.quote().lines())
             .order(id, till.name, hash, now, extras, billing, null);
-    sale(id).isPaid(payments);
+    sale(id).isPaid(new ObservedSale.Paid(payments, 0));
     staff.update(
         new Request(hash, at -> order),
         () -> {
@@ -310,11 +312,12 @@ final class CounterStaff {
     long now = workload.nowMillis();
     long tipPence = workload.someTip(random);
     List<PaymentPart> topUp = split(random, seen.toCollectPence() + tipPence, 1);
-    List<PaymentPart> all = Stream.concat(seen.paidAtDoor().stream(), topUp.stream()).toList();
+    ObservedSale.Paid all =
+        new ObservedSale.Paid(
+            Stream.concat(seen.paidAtDoor().stream(), topUp.stream()).toList(), tipPence);
     HandOverRequest taken =
         new HandOverRequest(topUp.isEmpty() ? null : topUp, tipPence, Corrections.shown(seen));
     OrderCommand collect = workload.handOver(taken, seen, OrderTransition.CUSTOMER_COLLECTS);
-    sale(id).tipped(tipPence);
     sale(id).mayBePaid(all);
     boolean isEarly = seen.wantedAt() != null;
     boolean isListed = isEarly && workload.hasLevel(FeatureLevel.CAUSAL_EARLY_SALES);
@@ -370,13 +373,19 @@ final class CounterStaff {
       refund(corrections);
     }
     boolean voids = random.chance(0.3);
-    List<PaymentPart> all =
-        voids ? List.of() : split(random, seen.balance().payablePence(), CASH_STEP);
+    boolean changesTip = !voids && workload.changesTip(FeatureLevel.CORRECTED_TIPS);
+    long tipPence = changesTip ? random.pick(RIGHT_TIPS_PENCE) : seen.tipPence();
+    long pence = Math.max(0, seen.balance().payablePence() + tipPence - seen.tipPence());
+    List<PaymentPart> parts = voids ? List.of() : split(random, pence, CASH_STEP);
+    Long namedTipPence =
+        changesTip ? Long.valueOf(Math.min(tipPence, PaymentPart.sum(parts))) : null;
+    ObservedSale.Paid all =
+        new ObservedSale.Paid(parts, Objects.requireNonNullElse(namedTipPence, tipPence));
     ObservedCorrection observed =
         new ObservedCorrection(
             voids
                 ? new Correction.Voiding("A wrong tap", corrections.shownSometimes())
-                : new Correction.OfPayments(all, corrections.shownSometimes()));
+                : new Correction.OfPayments(parts, namedTipPence, corrections.shownSometimes()));
     sale.mayBePaid(all);
     corrections.make(
         DerivedIds.callId(till.name, "correct " + seen.id() + number),

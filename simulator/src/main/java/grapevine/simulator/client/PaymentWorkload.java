@@ -73,6 +73,7 @@ public final class PaymentWorkload extends Workload {
   final PaymentMix mix;
 
   private final WallClock clock;
+  private final SeededRandom tipMistakes;
   private final SimulatedPaymentProvider provider;
   private final SimulatedOutboxJobs outboxes;
   private final Map<CoverageMark, Integer> marks = new EnumMap<>(CoverageMark.class);
@@ -126,6 +127,7 @@ public final class PaymentWorkload extends Workload {
     this.mix = mix;
     this.hasOldOrders = random.fork("old orders").chance(0.25);
     this.clock = clock;
+    this.tipMistakes = random.fork("tip mistakes");
     this.provider = provider;
     this.bookkeeper = new Bookkeeper(this, ledger);
     this.outboxes =
@@ -383,9 +385,14 @@ public final class PaymentWorkload extends Workload {
         : command;
   }
 
-  /** Mostly 0. */
+  /** 0 for no tip. */
   long someTip(SeededRandom dice) {
-    return dice.chance(0.15) ? TIP_PENCE : 0;
+    return dice.chance(mix.tip()) ? TIP_PENCE : 0;
+  }
+
+  /** Whether staff now correct or refund a tip, which they cannot do below this feature level. */
+  boolean changesTip(int level) {
+    return hasLevel(level) && tipMistakes.chance(mix.tipMistake());
   }
 
   void letExpire(String orderId) {

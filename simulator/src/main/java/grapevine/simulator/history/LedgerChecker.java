@@ -233,10 +233,11 @@ public final class LedgerChecker {
     Map<String, Long> paid = post(own, entry -> entry.kind() == EntryKind.PAYMENT);
     Posted what = new Posted(order, left);
     require(
-        sale.possiblePayments(order).stream().anyMatch(parts -> isPaidAs(paid, parts)),
+        sale.possiblePayments(order).stream()
+            .anyMatch(it -> isPaidAs(paid, it.parts()) && it.tipPence() == order.tipPence()),
         WRONG_MONEY,
         what,
-        "has payments that nobody has stated",
+        "has payments or a tip that nobody has stated",
         sale.possiblePayments(order));
     List<ObservedCorrection> refunds = checkRefunds(order, sale, left, paid, what);
     checkReturnedOnce(order, sale.refunds(), paid, what);
@@ -251,11 +252,8 @@ public final class LedgerChecker {
         "has rounded too much");
     long soldPence = balance(left, GROSS + sale.rate());
     long taxSlackPence = (long) refunds.size() * sale.rate().taxes().size();
-    long leastPence =
-        sale.pricePence(order, List.of())
-            - (balance(paid, PAID) - balance(left, PAID))
-            - slackPence
-            - taxSlackPence;
+    long refundedPence = balance(paid, PAID) - balance(left, PAID) + slackPence;
+    long leastPence = sale.pricePence(order, List.of()) - refundedPence - taxSlackPence;
     long mostPence = sale.pricePence(order, refunds) + taxSlackPence;
     require(
         Math.max(0, leastPence) <= soldPence && soldPence <= mostPence,
@@ -271,9 +269,12 @@ public final class LedgerChecker {
             + mostPence
             + "p");
     require(
-        0 <= balance(left, TIP)
-            && balance(left, TIP) <= sale.tipPence()
-            && balance(left, GROSS) == soldPence + balance(left, TIP) + roundedPence,
+        ObservedSale.mayKeepTip(balance(left, TIP), order, refunds, refundedPence),
+        WRONG_SALE,
+        what,
+        "has kept a tip of " + balance(left, TIP) + "p, which its refunds do not explain");
+    require(
+        balance(left, GROSS) == soldPence + balance(left, TIP) + roundedPence,
         WRONG_SALE,
         what,
         "has sold something without its rate");

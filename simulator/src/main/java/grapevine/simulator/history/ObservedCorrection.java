@@ -114,6 +114,13 @@ public final class ObservedCorrection {
         && refund.method() != PaymentMethod.ONLINE;
   }
 
+  /** What it refunds as a tip. */
+  long tipPence() {
+    return request instanceof Correction.Refunding it
+        ? Objects.requireNonNullElse(it.tipPence(), 0L)
+        : 0;
+  }
+
   int portionsOf(int line) {
     List<RefundedLine> lines = request instanceof Correction.Refunding it ? it.lines() : null;
     return Objects.requireNonNullElse(lines, List.<RefundedLine>of()).stream()

@@ -23,13 +23,15 @@ public final class ObservedSale {
   private final Map<String, ObservedCorrection> refunds = new TreeMap<>();
 
   // Several, while the outcome of a change is unknown.
-  private final List<List<PaymentPart>> payments = new ArrayList<>();
+  private final List<Paid> payments = new ArrayList<>();
   // By line: whether its removal can no longer be lost.
   private final Map<Integer, Boolean> removals = new TreeMap<>();
   // The lines whose removal somebody has left to a manager.
   private final Set<Integer> askedRemovals = new TreeSet<>();
-  private long tipPence;
   private long handedOverMillis = Long.MAX_VALUE;
+
+  /** All payments of the sale, and how much of them is a tip. */
+  public record Paid(List<PaymentPart> parts, long tipPence) {}
 
   /**
    * @param rate that of all its dishes. It lists its taxes if they are added
@@ -57,11 +59,11 @@ public final class ObservedSale {
   }
 
   /** Staff have said that these are all payments, and have no answer yet. */
-  public void mayBePaid(List<PaymentPart> all) {
+  public void mayBePaid(Paid all) {
     payments.add(all);
   }
 
-  public void isPaid(List<PaymentPart> all) {
+  public void isPaid(Paid all) {
     payments.clear();
     payments.add(all);
   }
@@ -80,18 +82,14 @@ public final class ObservedSale {
     askedRemovals.add(line);
   }
 
-  public void tipped(long pence) {
-    tipPence = pence;
-  }
-
   /** The cluster has recorded a hand-over ahead of the order's day. */
   public void handedOverEarly(long atMillis) {
     handedOverMillis = atMillis;
   }
 
   /** Only a void leaves no payments, and only a void cancels a sale here. */
-  List<List<PaymentPart>> possiblePayments(Order order) {
-    return payments.stream().filter(parts -> parts.isEmpty() != order.isSold()).toList();
+  List<Paid> possiblePayments(Order order) {
+    return payments.stream().filter(paid -> paid.parts.isEmpty() != order.isSold()).toList();
   }
 
   /**
@@ -114,8 +112,17 @@ public final class ObservedSale {
     return order.isSold() ? withTax(pence) : 0;
   }
 
-  long tipPence() {
-    return tipPence;
+  /**
+   * Whether the books can still have this much of the order's tip.
+   *
+   * @param made the refunds that count
+   * @param otherPence the most that they can have taken off the tip without naming it
+   */
+  static boolean mayKeepTip(
+      long pence, Order order, List<ObservedCorrection> made, long otherPence) {
+    long namedPence = made.stream().mapToLong(ObservedCorrection::tipPence).sum();
+    long mostPence = order.isSold() ? order.tipPence() - namedPence : 0;
+    return Math.max(0, mostPence - otherPence) <= pence && pence <= mostPence;
   }
 
   boolean isBookedLate(long atMillis) {

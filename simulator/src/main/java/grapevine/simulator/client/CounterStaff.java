@@ -92,7 +92,8 @@ final class CounterStaff {
           int count = workload.mix.counterSales();
           for (int i = 0; i < count; i++) {
             String key = "sale " + i;
-            till.after(PAUSE_MICROS + SELLING_MICROS * i / count, () -> price(workload.beside(till), key));
+            till.after(
+                PAUSE_MICROS + SELLING_MICROS * i / count, () -> price(workload.beside(till), key));
           }
         });
   }

@@ -129,8 +129,7 @@ class MoneyCheckerTest {
     settle(shown("first", 100, Refund.State.PENDING));
     MoneyChecker checker = checker(taken(800, new Refunded("first", 100, Refund.State.FAILED, 1)));
 
-    assertThatThrownBy(
-            () -> checker.checkAtRest(reopened("STOPPED", 0, 0, 0), OrderStatus.EXPIRED))
+    assertThatThrownBy(() -> checker.checkAtRest(reopened("STOPPED", 0, 0, 0), OrderStatus.EXPIRED))
         .hasMessageContaining("refund-lost");
   }
 

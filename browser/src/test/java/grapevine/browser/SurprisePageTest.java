@@ -79,6 +79,7 @@ class SurprisePageTest {
     browser.awaitText(".refunding", "The order now costs " + PayOnlineTest.pounds(pence));
     look("withdrawn", ".surprise");
     assertThat(creditNotes(order)).containsExactly("300", "-300");
+    browser.awaitText(".other-notes", "-C2");
     assertThat(ledger.payment(order).refundedPence()).isZero();
   }
 

@@ -77,8 +77,9 @@ export function refundPanel(orderId, changed) {
   const list = h('div');
   const said = h('div', {'aria-live': 'assertive'});
   const form = new RefundForm(path, said, changed, () => loadNotes());
+  const otherNotes = h('div', {class: 'other-notes'});
   const surprise = h('div');
-  const element = h('div', {class: 'refunding'}, list, surprise, form.element, said);
+  const element = h('div', {class: 'refunding'}, list, otherNotes, surprise, form.element, said);
   const repaid = refund => {
     const key = newKey();
     return refund.state === 'FAILED' && !actsAsTablet() && button(t('Mark as refunded manually'), async () => {
@@ -99,6 +100,8 @@ export function refundPanel(orderId, changed) {
     if (turn === loads) {
       list.querySelectorAll('[data-refund-id]').forEach(place =>
         fill(place, notes?.items.filter(note => isNoteFor(note, place.dataset.refundId)).map(creditNoteLink)));
+      // A settlement or a change of the dishes can issue a note without a refund.
+      fill(otherNotes, notes?.items.filter(note => !note.refundId).map(note => h('p', {class: 'small'}, creditNoteLink(note), ` · ${money(note.totalPence)}`)));
       // While the customer has overpaid, a refund repays that first, so it cannot be for items.
       const fee = notes?.refundableDeliveryPence ? [{line: null, quantity: 1, pence: notes.refundableDeliveryPence, dish: {name: t('Delivery_fee'), choices: []}}] : [];
       const dishes = [...notes?.refundableLines ?? [], ...notes?.freeLines ?? []].sort((a, b) => a.line - b.line);

@@ -34,7 +34,7 @@ const presets = () => new Map([
   ['It was not paid in time.', t('It was not paid in time.')],
   ['Nothing is to be paid online for this order.', t('The online payment is no longer due, so it goes back.')],
   ['Dishes were taken off the order.', t('Dishes were taken off the order.')],
-  ['This amount was still to be refunded.', t('This amount was still to be refunded.')],
+  ['This refund pays what the restaurant owed.', t('This refund pays what the restaurant owed.')],
   ['It had already ended, and its dishes, voucher or time have gone to another order.',
     t('It had already ended, and its dishes, voucher or time have gone to another order.')],
   [BUSY, t('We are too busy right now.')],

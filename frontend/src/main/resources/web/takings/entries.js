@@ -25,7 +25,7 @@ const KINDS = {
   REFUND: [t('Refund'), t('Refunds')],
   REFUND_CANCELLED: [t('Refund cancelled'), t('Cancelled refunds')],
   REFUND_UNEXPLAINED: [t('Unexpected refund at Stripe')],
-  SETTLEMENT: [t('Refunds settled by a manager')],
+  SETTLEMENT: [t('Refunds settled by a manager'), t('Price changes from settled refunds')],
   PAYMENT: [t('Payment')],
   TIP: [t('Tip added or corrected'), t('Tips added or corrected')],
   REFUND_FAILED: [t('Refund failed')],

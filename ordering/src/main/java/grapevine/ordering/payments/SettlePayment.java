@@ -34,7 +34,7 @@ public record SettlePayment(
     List<Long> seen,
     long atMillis)
     implements ForcedOperation {
-  public static final String REASON = "This amount was still to be refunded.";
+  public static final String REASON = "This refund pays what the restaurant owed.";
 
   public SettlePayment {
     DerivedIds.requireOrderId(orderId);

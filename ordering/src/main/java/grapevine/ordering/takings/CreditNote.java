@@ -143,7 +143,7 @@ public record CreditNote(
         .orElse(Refund.State.STOPPED);
   }
 
-  /** The ledger dates nothing before its sale, but an early hand-over can still move the sale. */
+  /** A note has its own time, because an early hand-over can still move the ledger's. */
   private static long issuedMillis(OrderLedger ledger, Entry entry) {
     Entry.Cause cause = entry.cause();
     Long atMillis = cause.atMillis() == null ? cause.happenedMillis() : cause.atMillis();

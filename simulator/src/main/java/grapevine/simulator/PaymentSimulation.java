@@ -21,6 +21,7 @@ import grapevine.simulator.world.World;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -48,25 +49,35 @@ final class PaymentSimulation {
    * @throws InvariantViolated a promise was broken
    */
   static Simulation.Result run(long seed, Function<MemberId, Disk> newDisk, TraceListener trace) {
-    return run(seed, "payments", PaymentMix.USUAL, newDisk, trace);
+    return run(seed, "payments", PaymentMix.USUAL, FaultInjector::begin, newDisk, trace);
   }
 
   /** Another run of the seed, in which people and the provider often act at the same time. */
   static Simulation.Result runRaces(
       long seed, Function<MemberId, Disk> newDisk, TraceListener trace) {
-    return run(seed, "races", PaymentMix.RACES, newDisk, trace);
+    return run(seed, "races", PaymentMix.RACES, FaultInjector::begin, newDisk, trace);
   }
 
   /** Another run of the seed, in which most customers tip, and staff correct and refund tips. */
   static Simulation.Result runTips(
       long seed, Function<MemberId, Disk> newDisk, TraceListener trace) {
-    return run(seed, "tips", PaymentMix.TIPS, newDisk, trace);
+    return run(seed, "tips", PaymentMix.TIPS, FaultInjector::begin, newDisk, trace);
+  }
+
+  /**
+   * Another run of the seed, in which only one member has a quick disk. Random faults rarely leave
+   * a member with both a majority and updates that only its own disk holds.
+   */
+  static Simulation.Result runAlone(
+      long seed, Function<MemberId, Disk> newDisk, TraceListener trace) {
+    return run(seed, "alone", PaymentMix.USUAL, FaultInjector::leaveFirstAlone, newDisk, trace);
   }
 
   private static Simulation.Result run(
       long seed,
       String name,
       PaymentMix mix,
+      Consumer<FaultInjector> beginFaults,
       Function<MemberId, Disk> newDisk,
       TraceListener trace) {
     SeededRandom random = new SeededRandom(seed).fork(name);
@@ -96,7 +107,7 @@ final class PaymentSimulation {
       payments.begin();
       // The first payments are under way when the first fault strikes.
       world.timeline().runFor(2 * VirtualTimeScheduler.SECOND);
-      faults.begin();
+      beginFaults.accept(faults);
       world.timeline().runFor(random.fork("length").between(4, 8) * VirtualTimeScheduler.SECOND);
       faults.heal();
       world.timeline().runFor(LONGER_MICROS);

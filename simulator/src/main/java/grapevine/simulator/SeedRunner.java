@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
  * Runs all simulations of one seed. Every seed is simulated with in-memory disks. Every twentieth
  * seed runs again with the real SQLite code, and must take exactly the same steps. One seed in
  * twenty also simulates restoring a cluster from a backup. Every third seed has a second run, in
- * which customers pay online. One in four of those has another such run, with many races, and one
- * in four has one with many tips.
+ * which customers pay online. Three in four of those have another such run: with many races, with
+ * many tips, or with a member that is left alone.
  */
 final class SeedRunner {
   static final int SQLITE_EVERY = 20;
@@ -38,6 +38,9 @@ final class SeedRunner {
 
   /** Which one of every twelve seeds also has a run with tips. */
   private static final int TIPPING = PAYMENTS_EVERY;
+
+  /** Which one of every twelve seeds also has a run with a member that is left alone. */
+  private static final int LONELY = 2 * PAYMENTS_EVERY;
 
   private SeedRunner() {}
 
@@ -74,6 +77,9 @@ final class SeedRunner {
   static List<Run> paymentRuns(long seed) {
     if (seed % EXTRA_RUN_EVERY == TIPPING) {
       return List.of(PaymentSimulation::run, PaymentSimulation::runTips);
+    }
+    if (seed % EXTRA_RUN_EVERY == LONELY) {
+      return List.of(PaymentSimulation::run, PaymentSimulation::runAlone);
     }
     if (seed % EXTRA_RUN_EVERY == RACING) {
       return List.of(PaymentSimulation::run, PaymentSimulation::runRaces);

@@ -100,6 +100,18 @@ public final class FaultInjector {
             });
   }
 
+  /**
+   * Until the faults end, all disks but the first member's are so slow that it executes its records
+   * without waiting for them (R6a). The forced log still works, so its outbox goes on.
+   */
+  public void leaveFirstAlone() {
+    for (String name : world.replicaNames().stream().sorted().skip(1).toList()) {
+      ReplicaMachine replica = world.replica(name);
+      replica.slowDisk(random.between(EPISODE_MICROS, 2 * EPISODE_MICROS));
+      open.put(++lastEpisode, () -> replica.slowDisk(0));
+    }
+  }
+
   /** Ends all faults and starts all dead processes. */
   public void heal() {
     isHealed = true;

@@ -31,6 +31,9 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
   /** So long before an order for later appears in the kitchen, its hold is checked. */
   private static final long CHECK_MILLIS = 5 * MINUTE;
 
+  /** So long after a refund was held back, an earlier call can no longer make it. */
+  private static final long LATE_CALL_MILLIS = 60 * MINUTE;
+
   /** After so many failures in a row, people are told. */
   private static final int FAILURES_QUIET = 3;
 
@@ -51,6 +54,10 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
     return perform(
         action,
         book,
+        () ->
+            MoneyJournal.of(
+                states.newest(state -> state.fact(MoneyJournal.key(orderId), MoneyJournal.class)),
+                book),
         () -> states.newest(state -> state.ofSubject(key, OperationKind.ORDER_EVENT)),
         nowMillis);
   }
@@ -58,11 +65,16 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
   /**
    * The same for a payment record that the caller has read.
    *
+   * @param journal is read only if a refund was held back
    * @param events reads the rows of the order's events, after the provider has answered
    */
   public AttemptResult perform(
-      Action action, Payment book, Supplier<List<OperationRow>> events, long nowMillis) {
-    return new PaymentAttempt(provider, book, action, events, nowMillis).make();
+      Action action,
+      Payment book,
+      Supplier<MoneyJournal> journal,
+      Supplier<List<OperationRow>> events,
+      long nowMillis) {
+    return new PaymentAttempt(provider, book, journal, action, events, nowMillis).make();
   }
 
   /**
@@ -72,6 +84,7 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
   private static final class PaymentAttempt {
     private final PaymentProvider provider;
     private final Payment book;
+    private final Supplier<MoneyJournal> journal;
     private final CheckoutParameters checkout;
     private final Action action;
     private final Supplier<List<OperationRow>> eventRows;
@@ -82,11 +95,13 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
     PaymentAttempt(
         PaymentProvider provider,
         Payment book,
+        Supplier<MoneyJournal> journal,
         Action action,
         Supplier<List<OperationRow>> eventRows,
         long nowMillis) {
       this.provider = provider;
       this.book = book;
+      this.journal = journal;
       this.checkout = book.checkout();
       this.action = action;
       this.eventRows = eventRows;
@@ -239,12 +254,21 @@ public record PaymentPerformer(PaymentProvider provider) implements ActionPerfor
     }
 
     /**
-     * A refund that this attempt's report holds back can still be made by an earlier attempt's
-     * call.
+     * A refund that is held back, by this attempt's report or a recent one, can still be made by an
+     * earlier attempt's call.
      */
     private boolean mayRefundsChange() {
       return said.refunds().stream().anyMatch(made -> made.state() == Refund.State.PENDING)
-          || (book.lacksRefundOf(said) && book.refunds().stream().anyMatch(said::hasYetToMake));
+          || (book.lacksRefundOf(said) && book.refunds().stream().anyMatch(said::hasYetToMake))
+          || book.refunds().stream().anyMatch(this::wasJustHeldBack);
+    }
+
+    private boolean wasJustHeldBack(Refund refund) {
+      return refund.countedPence() == 0
+          && !said.has(refund)
+          && journal.get().items().stream()
+              .filter(item -> item.id().equals(refund.id()) && item.atMillis() != null)
+              .anyMatch(item -> Math.abs(nowMillis - item.atMillis()) < LATE_CALL_MILLIS);
     }
 
     private boolean isOverdue() {

@@ -14,11 +14,14 @@ import grapevine.ordering.migration.OldPayments;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.AttemptResult;
 import grapevine.ordering.payments.ProviderStatus.Stage;
+import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The forced side of the account rule, at feature level 12. */
 @NullMarked
@@ -101,10 +104,14 @@ class SyncPaymentWithAccountTest {
   }
 
   /**
-   * Seed 11517294: the stopped refund's call arrived after the last reading, and no webhook did.
+   * Seed 11517294: the stopped refund's call arrived after the last reading, and no webhook did. In
+   * seed 13132143, another webhook had caused that reading at once.
    */
-  @Test
-  void the_provider_is_asked_again_after_a_refund_is_stopped() throws PaymentProvider.Failure {
+  @ParameterizedTest
+  @CsvSource({"12, STOPPED", "13, CANCELLED"})
+  void the_provider_is_asked_for_an_hour_after_a_refund_is_stopped(int level, Refund.State stopped)
+      throws PaymentProvider.Failure {
+    state.keep(ForcedStorageSchema.levelKey(), new ForcedStorageSchema.LevelFact(level));
     InMemoryPaymentProvider stripe = new InMemoryPaymentProvider(() -> 1);
     ProviderStatus page = stripe.open(CHECKOUT, "open");
     stripe.pay(page.checkoutId());
@@ -117,8 +124,11 @@ class SyncPaymentWithAccountTest {
     stripe.refundAtProvider(page.checkoutId(), 30);
 
     assertThat(call(stripe)).isEqualTo(AttemptResult.Outcome.LATER);
-    assertThat(payment().refunds().get(0).state()).isEqualTo(Refund.State.STOPPED);
-    assertThat(call(stripe)).isEqualTo(AttemptResult.Outcome.DONE);
+    assertThat(payment().refunds().get(0).state()).isEqualTo(stopped);
+    assertThat(call(stripe, Duration.ofMinutes(59).toMillis()))
+        .isEqualTo(AttemptResult.Outcome.LATER);
+    assertThat(call(stripe, Duration.ofMinutes(61).toMillis()))
+        .isEqualTo(AttemptResult.Outcome.DONE);
   }
 
   @Test
@@ -167,8 +177,14 @@ class SyncPaymentWithAccountTest {
   }
 
   private AttemptResult.Outcome call(PaymentProvider stripe) {
+    return call(stripe, 1);
+  }
+
+  private AttemptResult.Outcome call(PaymentProvider stripe, long nowMillis) {
     Action action = Action.wanted(payment().task(), 1);
-    AttemptResult result = new PaymentPerformer(stripe).perform(action, payment(), List::of, 1);
+    AttemptResult result =
+        new PaymentPerformer(stripe)
+            .perform(action, payment(), () -> MoneyJournal.in(state, ORDER), List::of, nowMillis);
     result.findings().forEach(finding -> ((ForcedOperation) finding).decide(state));
     return result.ending();
   }

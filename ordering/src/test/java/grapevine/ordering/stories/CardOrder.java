@@ -114,7 +114,13 @@ final class CardOrder implements ForcedState {
   ForcedOperation call(PaymentProvider stripe) {
     Action action = Action.wanted(payment().task(), NOW);
     AttemptResult result =
-        new PaymentPerformer(stripe).perform(action, payment(), this::eventRows, NOW);
+        new PaymentPerformer(stripe)
+            .perform(
+                action,
+                payment(),
+                () -> MoneyJournal.in(this, payment().orderId()),
+                this::eventRows,
+                NOW);
     return (ForcedOperation) result.findings().get(0);
   }
 

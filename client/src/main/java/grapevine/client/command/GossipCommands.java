@@ -65,6 +65,12 @@ final class GossipCommands {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } catch (GrapevineException e) {
+      // An interrupt makes the request that is under way fail, which says nothing about the
+      // cluster.
+      if (!Thread.currentThread().isInterrupted()) {
+        throw e;
+      }
     }
   }
 

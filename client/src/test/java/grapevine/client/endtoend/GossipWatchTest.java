@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
@@ -64,6 +67,21 @@ class GossipWatchTest {
       } finally {
         watch.interrupt();
       }
+    }
+  }
+
+  @Test
+  void watch_ends_without_an_error_if_it_is_interrupted_in_a_request() throws Exception {
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      server.setSoTimeout((int) Polling.PATIENCE.toMillis());
+      String url = "http://127.0.0.1:" + server.getLocalPort();
+      PipedClient watch = new PipedClient(url, folder.resolve(key() + ".json"), "cluster", "watch");
+      try (watch;
+          Socket request = server.accept()) {
+        assertThat(request.getInputStream().read()).isEqualTo('G');
+        watch.interrupt();
+      }
+      assertThat(watch.awaitText("")).doesNotContain("UNREACHABLE");
     }
   }
 

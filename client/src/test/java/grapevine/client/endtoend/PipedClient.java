@@ -57,10 +57,9 @@ final class PipedClient implements AutoCloseable {
     thread.start();
   }
 
-  /** Ends a command that runs until Ctrl-C. */
+  /** Ends a command that runs until Ctrl-C. Closing it waits for that end. */
   void interrupt() {
     thread.interrupt();
-    assertThat(exitCode).succeedsWithin(PATIENCE);
   }
 
   /** Waits for this text, and returns all that was shown. */

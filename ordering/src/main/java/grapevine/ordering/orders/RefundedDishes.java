@@ -1,6 +1,8 @@
 package grapevine.ordering.orders;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
@@ -22,15 +24,13 @@ public record RefundedDishes(OrderAccount order) {
       return false;
     }
     List<Integer> unnamed = dishes.stream().filter(it -> unnamedPortions(it) > 0).toList();
-    boolean isPaidDishRefundedByAmount =
-        unnamed.stream().anyMatch(it -> !isFree(it, order.contents()));
+    boolean isPaidDishRefundedByAmount = !freeDishesOf(order.contents()).containsAll(unnamed);
     return unnamed.isEmpty() || isPaidDishRefundedByAmount;
   }
 
   /** Whether discounts have paid a dish in full. No posting shows whether such a dish is sold. */
   public static boolean hasFreeDish(OrderContents contents) {
-    return contents.discountPence() > 0
-        && dishesOf(contents).stream().anyMatch(place -> isFree(place, contents));
+    return contents.discountPence() > 0 && !freeDishesOf(contents).isEmpty();
   }
 
   /** The free dishes that a refund can still name. */
@@ -38,8 +38,8 @@ public record RefundedDishes(OrderAccount order) {
     if (order.rules().isCancelled()) {
       return List.of();
     }
-    return dishesOf(order.contents()).stream()
-        .filter(place -> isFree(place, order.contents()) && unnamedPortions(place) > 0)
+    return freeDishesOf(order.contents()).stream()
+        .filter(place -> unnamedPortions(place) > 0)
         .map(place -> new RefundableLine(place, unnamedPortions(place), 0))
         .toList();
   }
@@ -57,8 +57,13 @@ public record RefundedDishes(OrderAccount order) {
     return order.rules().refundablePortions(order.numberOfLine(place));
   }
 
-  private static boolean isFree(int place, OrderContents contents) {
-    return contents.breakdown().lines().stream()
-        .noneMatch(it -> it.line() != null && it.line() == place && it.grossPence() > 0);
+  /** The places of those lines for which the customer pays nothing. */
+  private static List<Integer> freeDishesOf(OrderContents contents) {
+    Set<Integer> paid =
+        contents.breakdown().lines().stream()
+            .filter(it -> it.line() != null && it.grossPence() > 0)
+            .map(PriceBreakdown.Line::line)
+            .collect(Collectors.toSet());
+    return dishesOf(contents).stream().filter(place -> !paid.contains(place)).toList();
   }
 }

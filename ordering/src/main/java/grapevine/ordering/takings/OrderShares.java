@@ -36,6 +36,7 @@ final class OrderShares {
   private final MarketplaceTerms terms;
   private final boolean hasOldDelivery;
   private final boolean hasOperatorsVoucher;
+  private final boolean hasFreeDish;
   private final KeptShares kept = new KeptShares();
 
   private long foodPence;
@@ -60,6 +61,7 @@ final class OrderShares {
     this.terms = terms;
     this.hasOldDelivery = hasOldDelivery;
     this.hasOperatorsVoucher = hasOperatorsVoucher;
+    hasFreeDish = RefundedDishes.hasFreeDish(ledger.order().contents());
   }
 
   /** The shares of the entries in a period. Call it once. */
@@ -134,14 +136,14 @@ final class OrderShares {
   private Shares shares(OrderContents contents, boolean isFreeFoodRefunded) {
     long sharedFoodPence = kept.shared().foodPence();
     long sharedServiceFeePence = kept.shared().serviceFeePence();
-    boolean isFreeFoodSold = RefundedDishes.hasFreeDish(contents) && !isFreeFoodRefunded;
     boolean isSold =
         sharedFoodPence + sharedServiceFeePence + deliveryFeePence + tipPence > 0
-            || (RefundedDishes.hasFreeDish(ledger.order().contents())
-                && !isFreeFoodRefunded
-                && !ledger.order().status().isLost());
+            || (hasFreeDish && !isFreeFoodRefunded && !ledger.order().status().isLost());
     // A customer whose dishes are all refunded can use the voucher again.
-    boolean isVoucherUsed = hasOperatorsVoucher && isSold && (foodPence > 0 || isFreeFoodSold);
+    boolean isVoucherUsed =
+        hasOperatorsVoucher
+            && isSold
+            && (foodPence > 0 || (!isFreeFoodRefunded && RefundedDishes.hasFreeDish(contents)));
     // Whoever has offered free delivery pays for it, and not the courier.
     long waivedPence = isSold ? AppliedOffer.deliveryPence(contents.offers()) : 0;
     Shares amounts =
@@ -175,8 +177,7 @@ final class OrderShares {
 
   /** The entry that has taken back the last of the free food. Beyond the last entry if none has. */
   private int freeFoodRefund(List<Entry> entries) {
-    if (!RefundedDishes.hasFreeDish(ledger.order().contents())
-        || !new RefundedDishes(ledger.order()).areAll()) {
+    if (!hasFreeDish || !new RefundedDishes(ledger.order()).areAll()) {
       return entries.size();
     }
     int last = entries.size() - 1;

@@ -178,12 +178,12 @@ public record Order(
     String name =
         amendments.stream()
             .filter(it -> it.lines.contains(place))
-            .map(it -> it.id + ":" + it.lines.indexOf(place))
+            .map(it -> Cooking.nameOfAdded(it.id, it.lines.indexOf(place)))
             .findFirst()
-            .orElse(Integer.toString(place));
+            .orElse(Cooking.nameOfPlaced(place));
     return cooking.isDone(name)
         && IntStream.range(0, lines.get(place).parts().size())
-            .allMatch(part -> cooking.isDone(name + "." + part));
+            .allMatch(part -> cooking.isDone(Cooking.nameOfPart(name, part)));
   }
 
   public boolean isDelivery() {

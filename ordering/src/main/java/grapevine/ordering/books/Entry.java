@@ -64,6 +64,11 @@ public record Entry(
     return new Entry(cause.and("rounding"), EntryKind.CASH_ROUNDING, sales, List.of(), null);
   }
 
+  /** Whether the order costs more or less than before. */
+  public boolean changesPrice() {
+    return SaleParts.of(sales).totalPence() != 0;
+  }
+
   public boolean hasPostings() {
     return !sales.isEmpty() || !transfers.isEmpty() || credit != null;
   }

@@ -30,8 +30,8 @@ import java.util.Set;
  * current permissions and order status, so an outdated notification is not sent.
  */
 public record NotificationReader(ContactReader contacts) {
-  /** These can happen several times, so the status does not show whether a state has them. */
-  private static final Set<NotificationType> REPEATABLE =
+  /** The status does not show whether a state has these, so their own events are looked for. */
+  private static final Set<NotificationType> NEED_THEIR_EVENT =
       Set.of(
           NotificationType.DELAYED,
           NotificationType.CHANGED,
@@ -122,10 +122,10 @@ public record NotificationReader(ContactReader contacts) {
     }
     OrderStatus told =
         QueueNotifications.NotifiedStatus.in(contacts.facts(), notification.orderId());
-    boolean isStatus = !REPEATABLE.contains(notification.occasion());
+    boolean isShownByStatus = !NEED_THEIR_EVENT.contains(notification.occasion());
     String at = Rfc3339.ofMillis(notification.atMillis());
     return found.get().exactStatus().compareTo(told) >= 0
-        && (isStatus
+        && (isShownByStatus
             || found.get().order().events().stream().anyMatch(event -> event.at().equals(at)));
   }
 

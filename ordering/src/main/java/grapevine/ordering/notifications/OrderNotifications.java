@@ -1,7 +1,7 @@
 package grapevine.ordering.notifications;
 
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.books.SaleParts;
+import grapevine.ordering.books.Entry;
 import grapevine.ordering.orders.ArrivalEstimate;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderEvent;
@@ -26,10 +26,15 @@ import java.util.Set;
  * resulting status and not of each event, so a command that lost to a concurrent one causes no
  * notification.
  *
+ * @param status as {@link OrderProgress#shownStatus}, which can take a pricing of the order
  * @param heard the highest status that people knew of before
  */
 record OrderNotifications(
-    OrderProgress progress, List<WebhookEvent> events, OrderStatus heard, long nowMillis) {
+    OrderProgress progress,
+    OrderStatus status,
+    List<WebhookEvent> events,
+    OrderStatus heard,
+    long nowMillis) {
   /**
    * @param isPushed false if the push message of a step already says it
    */
@@ -41,17 +46,16 @@ record OrderNotifications(
 
   /** The status that people know of afterwards. Only a reopening lowers it. */
   OrderStatus known() {
-    return step().or(this::reopening).isPresent() ? progress.shownStatus() : heard;
+    return step().or(this::reopening).isPresent() ? status : heard;
   }
 
   List<Item> forCustomer() {
     List<Item> items = new ArrayList<>();
-    OrderStatus status = progress.shownStatus();
     last(EventType.UNPAID).ifPresent(at -> items.add(new Item(NotificationType.UNPAID, at)));
     if (heard == OrderStatus.LOWEST && !status.isLost()) {
       last(EventType.PLACED).ifPresent(at -> items.add(new Item(NotificationType.PLACED, at)));
     }
-    step().ifPresent(at -> occasion(status).ifPresent(it -> items.add(new Item(it, at))));
+    step().ifPresent(at -> occasion().ifPresent(it -> items.add(new Item(it, at))));
     reopening().ifPresent(at -> items.add(new Item(NotificationType.REOPENED, at)));
     if (!status.isFinal()) {
       sinceStart(EventType.DELAYED)
@@ -123,8 +127,7 @@ record OrderNotifications(
     for (MoneyJournal.Item item : journal.items()) {
       if (item.kind() == MoneyJournal.Kind.SETTLED) {
         number++;
-        boolean changesPrice =
-            item.entries().stream().anyMatch(it -> SaleParts.of(it.sales()).totalPence() != 0);
+        boolean changesPrice = item.entries().stream().anyMatch(Entry::changesPrice);
         if (changesPrice && events.contains(OrderEventSendState.ofSettlement(number))) {
           items.add(new Item(NotificationType.REPRICED, item.atMillis()));
         }
@@ -172,7 +175,6 @@ record OrderNotifications(
 
   /** When the order got its status. Empty if that is no news. */
   private Optional<Long> step() {
-    OrderStatus status = progress.shownStatus();
     return status.compareTo(heard) <= 0
         ? Optional.empty()
         : EventType.ofHistory(status.publicName()).flatMap(this::last);
@@ -180,12 +182,12 @@ record OrderNotifications(
 
   /** When the kitchen got more to cook. Empty unless people believe that the order is ready. */
   private Optional<Long> reopening() {
-    return heard == OrderStatus.READY && progress.shownStatus() == OrderStatus.PREPARING
+    return heard == OrderStatus.READY && status == OrderStatus.PREPARING
         ? last(EventType.PREPARING).or(() -> last(EventType.AMENDED))
         : Optional.empty();
   }
 
-  private Optional<NotificationType> occasion(OrderStatus status) {
+  private Optional<NotificationType> occasion() {
     if (heard.isLost()) {
       // One refusal is enough, whichever wins in the end.
       return status.isLost() ? Optional.empty() : Optional.of(NotificationType.RESUMED);

@@ -48,7 +48,8 @@ record RecipientFinder(ContactReader contacts, PlaceOrder order) {
       throws CommittedState.Outdated {
     OrderStatus heard = unsaved == null ? heard(progress) : heard(progress).join(unsaved);
     OrderNotifications news =
-        new OrderNotifications(progress, announce.events(), heard, announce.atMillis());
+        new OrderNotifications(
+            progress, progress.shownStatus(), announce.events(), heard, announce.atMillis());
     List<String> persons = contacts.persons(order.customerId(), order.privacyOrNone().byAccount());
     Optional<SetEmail> email = contacts.emailToUse(persons);
     List<SetSubscription> devices = contacts.ofCustomer(persons);

@@ -40,11 +40,13 @@ public record Cooking(SortedMap<String, Integer> steps, @Nullable Boolean reopen
    *
    * @param isLeft by dish, whether it is still a part of the order
    * @param announced the steps with which the order was said to be ready
+   * @param isMarked whether the order has a {@link MarkDishes}. A plain READY gives steps too
    */
   record Dishes(
       SortedMap<String, Boolean> isLeft,
       SortedMap<String, Integer> steps,
-      Map<String, Integer> announced) {
+      Map<String, Integer> announced,
+      boolean isMarked) {
 
     /** Whether a dish has been added or marked since the order was last said to be ready. */
     boolean hasUnannounced() {
@@ -67,7 +69,7 @@ public record Cooking(SortedMap<String, Integer> steps, @Nullable Boolean reopen
     }
 
     /** Null if the status says it all. */
-    @Nullable Cooking shownAt(OrderStatus status, boolean isMarked) {
+    @Nullable Cooking shownAt(OrderStatus status) {
       boolean isReopened = status == OrderStatus.READY && hasUnannounced();
       return isMarked || isReopened ? new Cooking(steps, isReopened ? true : null) : null;
     }
@@ -76,9 +78,11 @@ public record Cooking(SortedMap<String, Integer> steps, @Nullable Boolean reopen
   /** Empty if the status says it all, as for most orders of a shop without stations. */
   static Optional<Dishes> dishesOf(PlaceOrder placed, OrderStatus status, List<OrderEvent> events) {
     boolean isReady = status == OrderStatus.READY;
-    if ((!isReady && status != OrderStatus.PREPARING)
-        || events.stream()
-            .noneMatch(it -> it instanceof MarkDishes || (isReady && it instanceof AmendOrder))) {
+    if (!isReady && status != OrderStatus.PREPARING) {
+      return Optional.empty();
+    }
+    boolean isMarked = events.stream().anyMatch(MarkDishes.class::isInstance);
+    if (!isMarked && !(isReady && events.stream().anyMatch(AmendOrder.class::isInstance))) {
       return Optional.empty();
     }
     OrderContents contents = OrderContents.of(placed, events);
@@ -96,7 +100,7 @@ public record Cooking(SortedMap<String, Integer> steps, @Nullable Boolean reopen
               });
     }
     steps.keySet().retainAll(isLeft.keySet());
-    return Optional.of(new Dishes(isLeft, steps, announced));
+    return Optional.of(new Dishes(isLeft, steps, announced, isMarked));
   }
 
   /**
@@ -151,6 +155,21 @@ public record Cooking(SortedMap<String, Integer> steps, @Nullable Boolean reopen
     return step >= DONE && step % 2 == 0;
   }
 
+  public static String nameOfPlaced(int place) {
+    return Integer.toString(place);
+  }
+
+  /**
+   * @param place among the lines of the amendment
+   */
+  public static String nameOfAdded(String amendmentId, int place) {
+    return amendmentId + ":" + place;
+  }
+
+  public static String nameOfPart(String nameOfDeal, int place) {
+    return nameOfDeal + "." + place;
+  }
+
   private static Map<String, Integer> marksOf(
       OrderEvent event, OrderContents contents, List<OrderEvent> all) {
     if (event instanceof MarkDishes mark) {
@@ -177,11 +196,11 @@ public record Cooking(SortedMap<String, Integer> steps, @Nullable Boolean reopen
     SortedMap<String, Boolean> isLeft = new TreeMap<>();
     int placedLines = contents.placedLineCount();
     for (int place = 0; place < placedLines; place++) {
-      add(Integer.toString(place), contents.lines().get(place), isLeft);
+      add(nameOfPlaced(place), contents.lines().get(place), isLeft);
     }
     for (Amendment amendment : contents.amendments()) {
       for (int i = 0; i < amendment.lines().size() && isChosen.test(amendment.id()); i++) {
-        add(amendment.id() + ":" + i, contents.lines().get(amendment.lines().get(i)), isLeft);
+        add(nameOfAdded(amendment.id(), i), contents.lines().get(amendment.lines().get(i)), isLeft);
       }
     }
     return isLeft;
@@ -190,7 +209,7 @@ public record Cooking(SortedMap<String, Integer> steps, @Nullable Boolean reopen
   private static void add(String name, QuotedLine line, Map<String, Boolean> isLeft) {
     isLeft.put(name, line.quantity() > 0);
     for (int i = 0; i < line.parts().size(); i++) {
-      isLeft.put(name + "." + i, line.quantity() > 0 && line.parts().get(i).removed() == null);
+      isLeft.put(nameOfPart(name, i), line.quantity() > 0 && line.parts().get(i).removed() == null);
     }
   }
 }

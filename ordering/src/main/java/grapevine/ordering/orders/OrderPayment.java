@@ -7,7 +7,6 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.books.Account;
 import grapevine.ordering.books.EntryKind;
 import grapevine.ordering.books.ReportedPaymentMethod;
-import grapevine.ordering.books.SaleParts;
 import grapevine.ordering.books.Transfer;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.payments.PaymentMethod;
@@ -206,10 +205,7 @@ public record OrderPayment(
   private static Long settledPrice(Account account) {
     boolean isRepriced =
         account.entries().stream()
-            .anyMatch(
-                it ->
-                    it.kind() == EntryKind.SETTLEMENT
-                        && SaleParts.of(it.sales()).totalPence() != 0);
+            .anyMatch(it -> it.kind() == EntryKind.SETTLEMENT && it.changesPrice());
     return isRepriced ? account.sold().totalPence() : null;
   }
 

@@ -238,11 +238,11 @@ public record OrderProgress(
   }
 
   private Optional<Cooking> cooking() {
-    return dishes().map(dishes -> dishes.shownAt(status(), has(MarkDishes.class)));
+    return dishes().map(dishes -> dishes.shownAt(status()));
   }
 
   private Optional<Cooking.Dishes> dishes() {
-    return placed.facts == null || !(has(MarkDishes.class) || has(AmendOrder.class))
+    return placed.facts == null
         ? Optional.empty()
         : Cooking.dishesOf(placed.facts, status(), operations());
   }

@@ -58,7 +58,7 @@ public record DishDetails(
       if (options.stream().filter(Menu.Option::hasVariants).count() > 1) {
         throw new IllegalArgumentException("only one option of a dish can hold its variants");
       }
-      options = options.stream().map(option -> option.map(it -> it.withSoldOut(null))).toList();
+      options = options.stream().map(Menu.Option::asStored).toList();
       options = Variants.withFullPrices(options, pricePence);
       pricePence =
           Variants.lowest(Variants.of(options), FulfilmentType.DELIVERY).orElse(pricePence);

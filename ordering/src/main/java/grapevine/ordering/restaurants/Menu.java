@@ -464,6 +464,11 @@ public record Menu(
       return withChoices(mapped(choices, change));
     }
 
+    /** Without the choices' sold-out switches, which an edit does not carry. */
+    public Option asStored() {
+      return map(choice -> choice.withSoldOut(null));
+    }
+
     /** The option without the choices that are off the menu. */
     Option onMenu() {
       List<MenuChoice> shown = choices.stream().filter(MenuChoice::isOnMenu).toList();

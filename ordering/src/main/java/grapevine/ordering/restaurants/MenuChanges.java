@@ -52,10 +52,7 @@ public record MenuChanges(List<ChangedDish> dishes, List<ChangedGroup> groups) {
     }
     List<ChangedGroup> groups = new ArrayList<>();
     for (Menu.Option group : menu.optionGroups()) {
-      Menu.Option before =
-          seen.optionGroup(group.id())
-              .map(found -> found.map(choice -> choice.withSoldOut(null)))
-              .orElse(null);
+      Menu.Option before = seen.optionGroup(group.id()).map(Menu.Option::asStored).orElse(null);
       if (!group.equals(before)) {
         groups.add(new ChangedGroup(group.id(), before));
       }

@@ -139,23 +139,6 @@ public record MenuChoice(
         max);
   }
 
-  MenuChoice withWords(@Nullable List<String> newDiet, @Nullable List<String> newAllergens) {
-    return new MenuChoice(
-        id,
-        name,
-        pricePence,
-        newDiet,
-        newAllergens,
-        onMenu,
-        fullPrice,
-        pricesByVariant,
-        dish,
-        soldOut,
-        rules,
-        kitchenName,
-        max);
-  }
-
   MenuChoice withName(String other) {
     return new MenuChoice(
         id,

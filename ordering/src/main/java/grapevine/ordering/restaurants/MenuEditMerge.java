@@ -76,7 +76,7 @@ final class MenuEditMerge {
           History<MenuChoice> history =
               new History<>(
                   choice, new History<>(option, changes).part(it -> choiceOf(it, choice)));
-          return choice.withWords(
+          return choice.withClaims(
               history.words(MenuChoice::diet), history.words(MenuChoice::allergens));
         });
   }

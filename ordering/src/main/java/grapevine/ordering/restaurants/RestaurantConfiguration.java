@@ -163,15 +163,23 @@ public record RestaurantConfiguration(
   }
 
   public Optional<Menu.Option> optionGroup(String id) {
-    return optionGroups.stream().filter(group -> group.id().equals(id)).findFirst();
+    return groupIn(optionGroups, id);
   }
 
-  /** The dish's own options, and then its shared option groups. */
   public List<Menu.Option> optionsOf(StaffDishView dish) {
+    return optionsOf(dish.options(), dish.optionGroupIds(), optionGroups);
+  }
+
+  /** A dish's own options, and then those of its shared option groups that exist. */
+  public static List<Menu.Option> optionsOf(
+      List<Menu.Option> own, List<String> groupIds, List<Menu.Option> groups) {
     return Stream.concat(
-            dish.options().stream(),
-            dish.optionGroupIds().stream().flatMap(id -> optionGroup(id).stream()))
+            own.stream(), groupIds.stream().flatMap(id -> groupIn(groups, id).stream()))
         .toList();
+  }
+
+  private static Optional<Menu.Option> groupIn(List<Menu.Option> groups, String id) {
+    return groups.stream().filter(group -> group.id().equals(id)).findFirst();
   }
 
   public Optional<StaffDishView> dish(String id) {

@@ -506,7 +506,7 @@ public sealed interface RestaurantEdit extends Operation {
     if (group.hasVariants()) {
       throw new IllegalArgumentException("a shared option group cannot hold variants");
     }
-    return group.map(choice -> choice.withSoldOut(null));
+    return group.asStored();
   }
 
   private static void requireRestaurant(String restaurantId) {

@@ -103,6 +103,11 @@ public record StaffDishView(
     return details(options);
   }
 
+  /** The dish as an edit of the whole menu repeats it. */
+  public RestaurantEdit.MenuDish asMenuDish() {
+    return new RestaurantEdit.MenuDish(id, detailsWithOptions());
+  }
+
   private DishDetails details(List<Menu.Option> withOptions) {
     return new DishDetails(
         category,

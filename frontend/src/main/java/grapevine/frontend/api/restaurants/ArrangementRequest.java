@@ -5,6 +5,7 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.restaurants.Availability;
 import grapevine.ordering.restaurants.HeadingRules;
+import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.MenuSorting;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.RestaurantEdit;
@@ -70,7 +71,7 @@ record ArrangementRequest(List<Heading> headings) {
             kitchen.restaurantId(),
             dishes,
             atMillis,
-            kitchen.optionGroups().stream().map(OptionMerge::asStored).toList(),
+            kitchen.optionGroups().stream().map(Menu.Option::asStored).toList(),
             List.copyOf(rules.values()),
             kitchen.withdrawn());
     if (Json.bytes(edit).length > MenuSize.EDIT_BYTES_MAX) {

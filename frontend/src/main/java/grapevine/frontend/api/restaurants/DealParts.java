@@ -42,7 +42,7 @@ final class DealParts {
         deals.add(named.get(i).itemId());
       }
     }
-    others.forEach(dish -> add(dish.id(), new MenuDish(dish.id(), dish.detailsWithOptions())));
+    others.forEach(dish -> add(dish.id(), dish.asMenuDish()));
   }
 
   static boolean areIn(List<ImportedDish> file) {

@@ -7,6 +7,7 @@ import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.RestaurantConfiguration;
 import grapevine.ordering.restaurants.RestaurantEdit;
 import grapevine.ordering.restaurants.RestaurantEdit.MenuDish;
+import grapevine.ordering.restaurants.StaffDishView;
 import grapevine.ordering.restaurants.WithdrawnDishes;
 import java.util.HashSet;
 import java.util.List;
@@ -25,11 +26,8 @@ record DeletionRequest(List<String> itemIds) {
   /** Empty if the menu has none of the dishes, as after a retry. */
   Optional<RestaurantEdit.SetMenu> onto(RestaurantConfiguration kitchen, long atMillis) {
     Set<String> wanted = new HashSet<>(itemIds);
-    List<MenuDish> all =
-        kitchen.dishes().stream()
-            .map(it -> new MenuDish(it.id(), it.detailsWithOptions()))
-            .toList();
-    List<Menu.Option> groups = kitchen.optionGroups().stream().map(OptionMerge::asStored).toList();
+    List<MenuDish> all = kitchen.dishes().stream().map(StaffDishView::asMenuDish).toList();
+    List<Menu.Option> groups = kitchen.optionGroups().stream().map(Menu.Option::asStored).toList();
     DishDeletion deletion = new DishDeletion(all, groups);
     deletion.delete(itemIds);
     for (MenuDish dish : all.stream().filter(it -> wanted.contains(it.itemId())).toList()) {

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +39,7 @@ final class ImportEffects {
   /** The dishes are by id, in the order in which customers see them. */
   private static final class MenuState {
     final Map<String, DishDetails> dishes = new LinkedHashMap<>();
-    final Map<String, Menu.Option> groups = new HashMap<>();
+    final List<Menu.Option> groups;
     final Map<String, Availability> headings = new HashMap<>();
     final Map<String, TaxRate> rates;
 
@@ -52,16 +51,13 @@ final class ImportEffects {
       MenuSorting.byHeading(menu, dish -> dish.dish().category()).values().stream()
           .flatMap(List::stream)
           .forEach(dish -> dishes.put(dish.itemId(), dish.dish()));
-      shared.forEach(group -> groups.put(group.id(), OptionMerge.asStored(group)));
+      groups = shared.stream().map(Menu.Option::asStored).toList();
       rules.forEach(it -> headings.put(MenuSorting.key(it.name()), it.availability()));
       this.rates = rates;
     }
 
     List<Menu.Option> optionsOf(DishDetails dish) {
-      return Stream.concat(
-              dish.options().stream(),
-              dish.optionGroupIds().stream().map(groups::get).filter(Objects::nonNull))
-          .toList();
+      return RestaurantConfiguration.optionsOf(dish.options(), dish.optionGroupIds(), groups);
     }
 
     @Nullable Number percentOf(String itemId) {
@@ -81,10 +77,7 @@ final class ImportEffects {
       List<ImportedDish> file,
       MenuMerge.Merged merged,
       RatesOfEdit rates) {
-    List<MenuDish> old =
-        kitchen.dishes().stream()
-            .map(it -> new MenuDish(it.id(), it.detailsWithOptions()))
-            .toList();
+    List<MenuDish> old = kitchen.dishes().stream().map(StaffDishView::asMenuDish).toList();
     ImportEffects effects =
         new ImportEffects(
             new MenuState(

@@ -58,18 +58,13 @@ final class OptionMerge {
       List<ImportedDish> file,
       BiFunction<ImportedDish, ImportedChoice.Part, Menu.DishReference> parts) {
     this.parts = parts;
-    kitchen.optionGroups().forEach(group -> groups.put(group.id(), asStored(group)));
+    kitchen.optionGroups().forEach(group -> groups.put(group.id(), group.asStored()));
     unnamedGroups = new ArrayList<>(groups.values());
     // If so, a dish without sizes has lost them. A plain list of prices says nothing about them.
     fileHasSizes =
         file.stream()
             .flatMap(dish -> dish.options().stream())
             .anyMatch(option -> option.min() == 1 && option.max() == 1);
-  }
-
-  /** Without the choices' sold-out switches, which an edit does not carry. */
-  static Menu.Option asStored(Menu.Option group) {
-    return group.map(choice -> choice.withSoldOut(null));
   }
 
   List<Menu.Option> groups() {

@@ -199,18 +199,24 @@ final class MenuFileApi {
       boolean isDryRun) {
     return VatApi.rates(call, kitchen.restaurantId())
         .thenCompose(
-            rates ->
-                reader
-                    .run(
-                        () -> {
-                          Preview file = understood(call, body, wanted, kitchen, rates);
-                          return isDryRun ? withPlan(call, kitchen, rates, file, wanted) : file;
-                        })
-                    .thenCompose(
-                        file ->
-                            isDryRun
-                                ? CompletableFuture.completedFuture(Reply.json(200, file))
-                                : save(call, kitchen, rates, body, file, wanted)));
+            rates -> reader.run(() -> prepareAnswer(call, kitchen, rates, body, wanted, isDryRun)))
+        .thenCompose(Supplier::get);
+  }
+
+  /** The work that grows with the file. What it returns only talks to the cluster. */
+  private static Supplier<CompletableFuture<Reply>> prepareAnswer(
+      ApiCallContext call,
+      RestaurantConfiguration kitchen,
+      MenuRates rates,
+      byte[] body,
+      ImportOptions wanted,
+      boolean isDryRun) {
+    Preview file = understood(call, body, wanted, kitchen, rates);
+    if (!isDryRun) {
+      return prepareSave(call, kitchen, rates, body, file, wanted);
+    }
+    Reply preview = Reply.json(200, withPlan(call, kitchen, rates, file, wanted));
+    return () -> CompletableFuture.completedFuture(preview);
   }
 
   private static Preview understood(
@@ -291,7 +297,7 @@ final class MenuFileApi {
     return RestaurantSettingsApi.kitchen(call, PathIds.restaurant(request), Permission.MANAGE);
   }
 
-  private CompletableFuture<Reply> save(
+  private static Supplier<CompletableFuture<Reply>> prepareSave(
       ApiCallContext call,
       RestaurantConfiguration kitchen,
       MenuRates ratesBefore,
@@ -323,7 +329,8 @@ final class MenuFileApi {
                 preview.proposedHours));
     // The same file means something else with other parameters, so it is another request.
     Hash128 hash = DerivedIds.requestHash(call.request().path() + " " + wanted.asText(), body);
-    return planned.save(hash, wanted.shownPlan).thenApply(saved -> done);
+    Supplier<CompletableFuture<?>> save = planned.prepareSave(hash, wanted.shownPlan);
+    return () -> save.get().thenApply(saved -> done);
   }
 
   static Problem refusal(String reason, Phrase detail) {

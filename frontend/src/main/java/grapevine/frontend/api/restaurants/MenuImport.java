@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -88,10 +89,12 @@ final class MenuImport {
   }
 
   /**
+   * Does the work of a save that needs no cluster, and returns what sends it.
+   *
    * @param shownPlan the id of the plan that the owner has seen; null to save any
    */
-  CompletableFuture<?> save(Hash128 requestHash, @Nullable String shownPlan) {
-    Optional<RestaurantEdit> edit = checkedEdit();
+  Supplier<CompletableFuture<?>> prepareSave(Hash128 requestHash, @Nullable String shownPlan) {
+    Optional<RestaurantEdit.SetMenu> edit = checkedEdit();
     // A retry finds the menu saved, and so has another plan, but no edit.
     if (shownPlan != null && edit.isPresent() && !shownPlan.equals(plan().id())) {
       throw MenuFileApi.refusal(
@@ -101,22 +104,25 @@ final class MenuImport {
           .refused();
     }
     // The rates are saved first, so the menu's level must be there before them.
-    return call.whenOn(edit.map(RestaurantEdit::level).orElse(FeatureLevel.NONE))
-        .thenCompose(ready -> rates.saveBefore(requestHash, () -> send(edit, requestHash)))
-        .thenCompose(saved -> soldOut.send(call, requestHash));
+    return () ->
+        call.whenOn(edit.map(RestaurantEdit::level).orElse(FeatureLevel.NONE))
+            .thenCompose(ready -> rates.saveBefore(requestHash, () -> send(edit, requestHash)))
+            .thenCompose(saved -> soldOut.send(call, requestHash));
   }
 
-  private CompletableFuture<Boolean> send(Optional<RestaurantEdit> edit, Hash128 requestHash) {
-    if (!(edit.orElse(null) instanceof RestaurantEdit.SetMenu menu)) {
+  private CompletableFuture<Boolean> send(
+      Optional<RestaurantEdit.SetMenu> edit, Hash128 requestHash) {
+    if (edit.isEmpty()) {
       return CompletableFuture.completedFuture(false);
     }
+    RestaurantEdit.SetMenu menu = edit.get();
     return StationApi.followRenaming(call, kitchen, menu)
         .thenCompose(followed -> call.update(call.callId(), requestHash, menu))
         .thenApply(saved -> true);
   }
 
   /** Empty if the menu stays as it is. */
-  private Optional<RestaurantEdit> checkedEdit() {
+  private Optional<RestaurantEdit.SetMenu> checkedEdit() {
     if (soldOut.size() > SoldOutImport.SWITCHES_MAX) {
       throw tooLarge(
           Phrase.of(

@@ -65,11 +65,14 @@ record StationApi(ClusterEndpointWrapper calls) {
                 oldNames.put(dishes.get(0).dish().category(), old.get(0));
               }
             });
+    if (oldNames.isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
     String id = before.restaurantId();
     return read(call, id)
         .thenCompose(
             stations ->
-                oldNames.isEmpty() || stations.all().isEmpty()
+                stations.all().isEmpty()
                     ? CompletableFuture.completedFuture(null)
                     : call.update(
                         call.callIdOfStep("stations"),
@@ -96,7 +99,11 @@ record StationApi(ClusterEndpointWrapper calls) {
                         stations ->
                             call.update(body, new SetStations(id, stations, call.nowMillis())))
                     .thenCompose(written -> ApiCallContext.afterAWrite(read(call, id)))
-                    .thenCompose(stations -> reply(call, id, stations)));
+                    .thenApply(
+                        stations ->
+                            stations.all().isEmpty()
+                                ? withoutStations(id, stations)
+                                : reply(kitchen, stations)));
   }
 
   private static CompletableFuture<Stations> read(ApiCallContext call, String id) {
@@ -108,9 +115,12 @@ record StationApi(ClusterEndpointWrapper calls) {
   /** Every kitchen's device asks each minute, so the menu is read only if there are stations. */
   private static CompletableFuture<Reply> reply(ApiCallContext call, String id, Stations stations) {
     return stations.all().isEmpty()
-        ? CompletableFuture.completedFuture(
-            Reply.json(200, new Shown(id, List.of(), stations.lastId(), Map.of())))
+        ? CompletableFuture.completedFuture(withoutStations(id, stations))
         : RestaurantSettingsApi.kitchen(call, id).thenApply(kitchen -> reply(kitchen, stations));
+  }
+
+  private static Reply withoutStations(String id, Stations none) {
+    return Reply.json(200, new Shown(id, List.of(), none.lastId(), Map.of()));
   }
 
   /** Each station is shown with the categories of today's menu, in the menu's order. */

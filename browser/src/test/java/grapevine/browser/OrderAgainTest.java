@@ -159,14 +159,15 @@ class OrderAgainTest {
   }
 
   @Test
-  void a_gate_code_stays_with_its_address_and_a_repeat_asks_first_and_names_a_lost_choice() {
+  void
+      a_gate_code_stays_with_its_address_and_a_repeat_asks_first_and_names_a_lost_choice_and_a_rise() {
     Workers.account(home, "Cat", "CUSTOMER");
     String[] cat = Workers.session(home, "Cat");
     String pizza = addDish("Funghi", 2000);
     String options =
         """
         {"options":[{"id":"extras","name":"Extras","min":0,"max":1,
-         "choices":[{"id":"%s","name":"%s","pricePence":0}]}]}
+         "choices":[{"id":"%s","name":"%s","pricePence":150}]}]}
         """;
     Customer.send("PUT", dishes() + "/" + pizza, options.formatted("ham", "Ham"), owner());
     String order =
@@ -179,6 +180,8 @@ class OrderAgainTest {
             .formatted(Customer.RESTAURANT, pizza);
     String first = Customer.post(home + "/v1/orders", order, cat).path("id").asText();
     Customer.send("PUT", dishes() + "/" + pizza, options.formatted("egg", "Egg"), owner());
+    // The rise is as large as the price of the ham, so the line's total stays the same.
+    Customer.send("PUT", dishes() + "/" + pizza, "{\"pricePence\":2150}", owner());
     logIn("Cat");
     Customer.fillBasket(browser, home);
     browser.visit(home + "/#/order/" + first);
@@ -187,6 +190,9 @@ class OrderAgainTest {
     browser.awaitText("dialog[open]", "will replace the dishes in your basket");
     browser.click("//dialog//button[.='New basket']");
     browser.awaitText("#differences", "Funghi: the choice “Ham” could not be kept.");
+    browser.awaitText(
+        "#repriced",
+        "Funghi is now £21.50 without “Ham” (last time £21.50 with everything you chose).");
     assertThat(browser.property("main", "textContent")).doesNotContain("not added to your basket");
     browser.picture("order-again-differences");
     browser.click("#place:enabled");

@@ -30,7 +30,7 @@ public final class AccessOptions {
       paramLabel = "FILE",
       description = {
         "signing secrets of Stripe's webhook, one a line.",
-        "Without it, all events of Stripe are refused"
+        "Without it, the secret that the office has stored is used"
       })
   private Path stripeSecrets;
 

@@ -8,8 +8,9 @@ import grapevine.standin.Payment;
 import java.util.List;
 
 /**
- * One line of a storm's history. {@code docs/storm.md} describes the format. Times are milliseconds
- * since the beginning, on one clock that never jumps.
+ * One line of a storm's history, which is written as JSON when its event ends. Times are
+ * milliseconds since the beginning, on one clock that never jumps. Machines are numbered 1 to 3,
+ * and a new machine takes over the number of the old one.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
 @JsonSubTypes({
@@ -46,6 +47,8 @@ public sealed interface Line {
 
   /**
    * @param peer matters only for a fault of a link
+   * @param amount the percentage of lost packets, the milliseconds of a slow sync, the seconds of a
+   *     clock jump, or the seconds after which a joining machine is killed
    * @param end when the fault was gone, and a stopped machine answered again
    */
   record Fault(FaultKind kind, int machine, int peer, int amount, long start, long end)
@@ -79,7 +82,12 @@ public sealed interface Line {
       String code)
       implements Line {}
 
-  /** A forced update on one object, from its first call to its last answer. */
+  /**
+   * A forced update on one object, from its first call to its last answer.
+   *
+   * @param object a name ({@code name-N}), one round of a dish's portions ({@code portions-N}), or
+   *     a delivery (its order's id). Each begins with no holder and no portions
+   */
   record Forced(
       String object,
       ForcedOperation operation,

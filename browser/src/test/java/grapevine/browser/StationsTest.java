@@ -11,7 +11,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the stations' rules and the spooler in Node, through the evenings of schedules.js. */
+/**
+ * Runs the stations' rules and the spooler in Node, through the evenings of schedules.js.
+ *
+ * <p>Every dish must be shown, printed and made once, no order may be ready before it is whole, and
+ * no ticket may be empty.
+ */
 @NullMarked
 class StationsTest {
   private static final List<String> SCRIPTS =

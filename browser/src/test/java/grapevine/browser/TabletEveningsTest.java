@@ -27,6 +27,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Runs the seeded evenings of tablets/schedules.js in Node, against a real cluster. With {@code
  * -Dgrapevine.evenings=N}, it plays N of them, from the seed in {@code grapevine.seed}.
+ *
+ * <p>The evenings have cuts, wrong dates, reloads, a restore, a cash-up elsewhere and a cook who
+ * cheats. Each dish must be cooked once, each drawer must match, and each discrepancy must be
+ * listed with its author.
  */
 @NullMarked
 class TabletEveningsTest {

@@ -13,7 +13,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Keeps the real clock out of the tests of all modules, so that they pass at any hour. */
+/**
+ * Keeps the real clock out of the tests of all modules, so that they pass at any hour.
+ *
+ * <p>The exceptions share their time with real processes, certificates, libraries that sign,
+ * Firefox or WebKit. They must still pass at any hour. To try that, put this before Maven's
+ * command. Choose a time within a day of the real one, because restic is not fooled. {@code
+ * OtherEnginesTest} hangs under faketime.
+ *
+ * <pre>FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0 faketime '23:59:00'</pre>
+ */
 @NullMarked
 class RealClockRuleTest {
   private static final Path PROJECT = Path.of("..");

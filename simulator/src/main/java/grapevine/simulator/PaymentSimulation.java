@@ -29,6 +29,12 @@ import java.util.function.Function;
  * in a {@link Simulation}, plus faults of the payment provider and the clocks. After the faults
  * end, every order and every outbox action must finish within a time limit. At the end of the
  * simulation, all charges, refunds and ledger entries must be correct.
+ *
+ * <p>The product's own rules make every refund, void, correction of payments and hand-over. Some
+ * runs add tax to the prices, and some place orders as an old release did. Above the floor, refunds
+ * are also cancelled or made in the dashboard, and a manager settles each surprise at random. The
+ * ledger must pay out exactly what those settlements have decided. More than was paid may have gone
+ * back only as far as the last settlement's offer showed it.
  */
 final class PaymentSimulation {
   /** The provider and the clocks stay bad for so much longer than the cluster. */

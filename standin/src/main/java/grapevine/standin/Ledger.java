@@ -19,6 +19,9 @@ import java.util.function.Predicate;
  * actions of customers, banks and dashboard users. Each method's {@code id} argument is the id of a
  * Checkout Session, a PaymentIntent or a Grapevine order. The methods throw a {@link
  * StripeApiException} if the payment's state does not allow the action. Thread-safe.
+ *
+ * <p>A payment with a local method or PayPal is charged at once. Its refunds are pending for two
+ * seconds, fail while the balance is low, and are refused after 180 days.
  */
 public final class Ledger {
   /** Beyond this, the oldest payment is forgotten. */

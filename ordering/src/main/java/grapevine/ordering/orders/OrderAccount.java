@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * The {@link Account} of an order: a pure function of the order's rows and its {@link
  * MoneyJournal}. This class passes each event to {@link PostingRules}, and {@link OrderBalance}
  * adds up the result. It does not change once it is made, so threads can share it.
+ *
+ * <p>Once a forced update has named some causal updates, their sequence stays, even if the first
+ * attempt of a retried one arrives with a lower Lamport timestamp.
  */
 @NullMarked
 public final class OrderAccount {

@@ -10,6 +10,10 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Reads from an order's account what its online payment has to do: how much of a hold to capture,
  * and how much to refund. Both follow from one amount, the account's online surplus.
+ *
+ * <p>The payment record stores a fingerprint of the account's inputs, and the outbox looks at the
+ * order again whenever that differs. An order that is simply charged its price needs no further
+ * update after its capture is decided.
  */
 @NullMarked
 record PaymentSync(OrderAccount order) {

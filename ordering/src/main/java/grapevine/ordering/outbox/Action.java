@@ -17,6 +17,9 @@ import java.util.List;
  * its progress. Each external call is made at least once. A member whose lease was taken over may
  * still be making the call, so the call must be idempotent.
  *
+ * <p>Two events can cause the same notification, such as two refunds in one millisecond. The second
+ * event requests the stored action again, and leaves its lease alone.
+ *
  * @param turn how often it was taken. Only the member that took it last can end it
  * @param failures how many attempts have failed in a row
  * @param dueAtMillis if it is wanted, when it may be taken; if it is taken, when another member may

@@ -35,7 +35,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What goes back to the card is right after every short sequence of events. */
+/**
+ * What goes back to the card is right after every short sequence of events.
+ *
+ * <p>Beside the model in {@link Customer}, the search checks three rules. No report but a lone
+ * refund in the dashboard changes the sale, a credit note, a receipt or what is due. No automatic
+ * refund is decided while a surprise is unsettled. And a story without a surprise has the same
+ * books as under the previous rules.
+ *
+ * <p>Under older rules, the model copies the books until the payment record has its first update
+ * under the current ones. {@link ReleasedCardStoriesTest} keeps the hard cases of the older rules.
+ */
 @NullMarked
 class CardSearchTest {
   private static final Set<CardEvent> ALL = EnumSet.allOf(CardEvent.class);

@@ -22,6 +22,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Compares the books with the model in {@link Facts}, after every step of every short story. {@code
  * -Dgrapevine.stories.steps=5} makes the slow test try longer ones.
+ *
+ * <p>The starts differ in channel, service, payment, tip, cash rounding and tax. A story that ends
+ * with two concurrent steps has fewer steps before them: none in the quick test, one in the long
+ * test, and two with that option.
  */
 @NullMarked
 class MoneyStoriesTest {

@@ -16,7 +16,6 @@ import java.util.function.BiConsumer;
  */
 public final class FeatureWorkloads {
   private static final double PRESENT = 0.5;
-  private static final double STATIONS_PRESENT = 0.2;
 
   /** A crew waits for each answer, so under faults it gets only a few orders to the door. */
   private static final int DELIVERY_CREWS = 3;
@@ -63,12 +62,10 @@ public final class FeatureWorkloads {
     if (isRestaurantRun) {
       workloads.addAll(ofRestaurants);
     }
-    SeededRandom kitchen = random.fork("stations");
-    Workload stations = new StationWorkload(world, kitchen, isOneDiskEnough);
+    // It is in every run, because most runs are upgrades, which leave it little time or none.
+    Workload stations = new StationWorkload(world, random.fork("stations"), isOneDiskEnough);
     all.add(stations);
-    if (kitchen.chance(STATIONS_PRESENT)) {
-      workloads.add(stations);
-    }
+    workloads.add(stations);
   }
 
   public void begin() {

@@ -8,6 +8,7 @@ import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.Operation;
 import grapevine.ordering.orders.AmendOrder;
 import grapevine.ordering.orders.Cooking;
+import grapevine.ordering.orders.MarkDishes;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.QuotedLine;
@@ -45,7 +46,12 @@ final class StationWorkload extends Workload {
   private static final String CUSTOMER = "caller";
   private static final List<String> STATIONS = List.of("grill", "fryer", "bar");
   private static final long PAUSE_MICROS = 100 * VirtualTimeScheduler.MILLI;
-  private static final long WAITER_MICROS = 500 * VirtualTimeScheduler.MILLI;
+  private static final long WAITER_MICROS = 400 * VirtualTimeScheduler.MILLI;
+  private static final long ORDER_MICROS = VirtualTimeScheduler.SECOND;
+
+  /** Long enough for the others to add a dish, or to send one back, while a tap waits. */
+  private static final long OFFLINE_MICROS = 800 * VirtualTimeScheduler.MILLI;
+
   private static final int LATELY = 2;
   private static final int LINES_MAX = 6;
 
@@ -75,6 +81,11 @@ final class StationWorkload extends Workload {
     private final SequentialClient client;
     private final ArrayDeque<Tap> taps = new ArrayDeque<>();
 
+    /** By order and dish, the highest step that this device has read or stored. */
+    private final Map<String, Integer> highest = new TreeMap<>();
+
+    private long offlineUntilMicros;
+
     Device(String name) {
       this.client = client(name);
     }
@@ -85,12 +96,36 @@ final class StationWorkload extends Workload {
           answer -> {
             if (answer instanceof OrderQuery.FoundOrder found) {
               stove.requireWholeIfReady(found.order(), false);
+              requireRisingSteps(found.order());
               reach(
                   CoverageMark.READY_ORDER_REOPENED, Cooking.of(found.order()).reopened() != null);
               action.accept(found.order());
             }
           },
           then);
+    }
+
+    private void requireRisingSteps(Order order) {
+      for (Stove.Dish dish : Stove.dishesOf(order)) {
+        int step = remember(order.id(), dish.name(), dish.step());
+        if (dish.step() < step) {
+          throw new InvariantViolated(
+              "steps-rise", client.name + " reads " + dish + " after step " + step);
+        }
+      }
+    }
+
+    private int remember(String orderId, String dish, int step) {
+      return highest.merge(orderId + " " + dish, step, Math::max);
+    }
+
+    /** Its taps wait for a while, so that they arrive after what they have not seen. */
+    void goOffline() {
+      offlineUntilMicros = world.timeline().nowMicros() + random.around(OFFLINE_MICROS);
+    }
+
+    boolean isOffline() {
+      return world.timeline().nowMicros() < offlineUntilMicros;
     }
 
     /** The order's dishes, with the taps that wait. */
@@ -141,12 +176,21 @@ final class StationWorkload extends Workload {
             if (answer.orElse(null) instanceof OrderQuery.FoundOrder found) {
               tap.update
                   .apply(found.order())
-                  .ifPresentOrElse(
-                      update -> client.update(new Request(tap.key, at -> update), next),
-                      () -> next.accept(true));
+                  .ifPresentOrElse(update -> store(tap.key, update, next), () -> next.accept(true));
             } else {
               next.accept(false);
             }
+          });
+    }
+
+    private void store(Hash128 key, Operation update, Consumer<Boolean> whenDone) {
+      client.update(
+          new Request(key, at -> update),
+          isDone -> {
+            if (isDone && update instanceof MarkDishes mark) {
+              mark.steps().forEach((dish, step) -> remember(mark.orderId(), dish, step));
+            }
+            whenDone.accept(isDone);
           });
     }
   }
@@ -159,7 +203,7 @@ final class StationWorkload extends Workload {
   public void begin() {
     stations.forEach(station -> repeat(station, PAUSE_MICROS, order -> cook(station, order)));
     waiters.forEach(waiter -> repeat(waiter, WAITER_MICROS, order -> change(waiter, order)));
-    repeat(pass, WAITER_MICROS, this::pack);
+    repeat(pass, PAUSE_MICROS, this::pack);
     place();
     announce();
   }
@@ -179,7 +223,19 @@ final class StationWorkload extends Workload {
           }
           String orderId =
               random.pick(orders.subList(Math.max(0, orders.size() - LATELY), orders.size()));
-          device.look(orderId, action, random.chance(0.3) ? again : () -> device.send(again));
+          if (random.chance(0.03)) {
+            device.goOffline();
+          }
+          device.look(
+              orderId,
+              action,
+              () -> {
+                if (device.isOffline()) {
+                  again.run();
+                } else {
+                  device.send(again);
+                }
+              });
         });
   }
 
@@ -187,7 +243,7 @@ final class StationWorkload extends Workload {
     if (isOver) {
       return;
     }
-    Runnable again = () -> world.after(random.around(3 * WAITER_MICROS), this::place);
+    Runnable again = () -> world.after(random.around(ORDER_MICROS), this::place);
     if (world.readAll(CommittedState::level).noneMatch(level -> level >= FeatureLevel.STATIONS)) {
       again.run();
       return;
@@ -218,7 +274,6 @@ final class StationWorkload extends Workload {
   }
 
   private void cook(Device station, Order order) {
-    boolean onlyStarts = !isOver && random.chance(0.3);
     SortedMap<String, Integer> steps = new TreeMap<>();
     for (Stove.Dish dish : station.dishesOf(order)) {
       int step = dish.step();
@@ -226,10 +281,11 @@ final class StationWorkload extends Workload {
         continue;
       }
       if (Cooking.isDone(step)) {
-        if (!isOver && random.chance(0.05)) {
+        // A remake is likelier while the pass's "Ready" waits, which must not hide it.
+        if (!isOver && random.chance(pass.isOffline() ? 0.3 : 0.03)) {
           station.sendBack(order, dish);
         }
-      } else if (!onlyStarts) {
+      } else if (isOver || random.chance(0.3)) {
         stove.cook(dish);
         steps.put(dish.name(), Math.max(Cooking.DONE, step + 1));
       } else if (step == 0) {
@@ -242,12 +298,16 @@ final class StationWorkload extends Workload {
   }
 
   private void pack(Order order) {
+    if (!pass.taps.isEmpty()) {
+      return;
+    }
     List<Stove.Dish> dishes = pass.dishesOf(order);
     Stove.Dish dish = random.pick(dishes);
-    if (Cooking.isDone(dish.step()) && random.chance(0.4)) {
+    if (Cooking.isDone(dish.step()) && random.chance(0.1)) {
       pass.sendBack(order, dish);
-    } else if (order.status().equals("PREPARING") && random.chance(0.25)) {
+    } else if (order.status().equals("PREPARING") && random.chance(0.2)) {
       stove.waive(dishes);
+      pass.goOffline();
       Map<String, Integer> seen = new TreeMap<>();
       dishes.forEach(each -> seen.put(each.name(), each.step()));
       long at = pass.client.nowMillis();

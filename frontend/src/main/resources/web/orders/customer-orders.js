@@ -11,9 +11,9 @@ import {t, tParts} from '../shared/i18n.js';
 import {address, go} from '../shared/router.js';
 import {empty} from '../shared/states.js';
 import {write} from '../shared/store.js';
-import {basketNow, headingOf, isOpenOrder, keep, limitBy, linePence, mayFill} from './basket.js';
+import {basketNow, headingOf, isOpenOrder, keep, limitBy, mayFill} from './basket.js';
 import {repeatDetails} from './checkout-details.js';
-import {differencesOf} from './repeat-differences.js';
+import {differencesOf, newPricesOf} from './repeat-differences.js';
 
 const PAGE = 20;
 
@@ -68,7 +68,7 @@ export async function reorder(orderId, said, leaving) {
     const {gone, sentences} = differencesOf(order, today, lines, dishes);
     keep({restaurantId: restaurant.id, restaurantName: restaurant.name, services: restaurant.services, etaMinutes: restaurant.etaMinutes,
       demo: menu.demo, lines, isAgain: true,
-      before: {differences: sentences, repriced: repriced(order, lines), deliveryFeePence: order.service === 'DELIVERY' ? order.deliveryFeePence : null}});
+      before: {differences: sentences, repriced: newPricesOf(order, today, lines), deliveryFeePence: order.service === 'DELIVERY' ? order.deliveryFeePence : null}});
     limitBy(menu);
     repeatDetails(order);
     write('missing', gone);
@@ -81,13 +81,6 @@ export async function reorder(orderId, said, leaving) {
 
 const mayReplaceBasket = restaurant => basketNow()?.restaurantId === restaurant.id
   ? confirmed(t('Start a new basket?'), t('The earlier order will replace the dishes in your basket.'), t('New basket'), t('Keep basket')) : mayFill(restaurant);
-
-/** A sentence for each dish whose price has changed. The lines that are left are in the order's sequence. */
-function repriced(order, lines) {
-  const earlier = order.lines.filter(old => lines.some(line => line.itemId === old.itemId));
-  return lines.flatMap((line, index) => linePence(line, order.service) === earlier[index].unitPricePence ? []
-    : [t('{{dish}} is now {{price}} (last time {{before}}).', {dish: dishName(line), price: money(linePence(line, order.service)), before: money(earlier[index].unitPricePence)})]);
-}
 
 export function lineAgain({itemId, quantity, choices, note}, dishes, menu) {
   const dish = dishes.get(itemId);

@@ -2,7 +2,9 @@ package grapevine.frontend.api.orders;
 
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ApiCallContext;
+import grapevine.frontend.api.ApiCallContext.QueryResult;
 import grapevine.frontend.api.ReadRetry;
+import grapevine.frontend.api.Tap;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.ordering.orders.ActorRole;
@@ -13,7 +15,6 @@ import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.OrderTransition.Verdict;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
@@ -34,15 +35,10 @@ final class DishMarkApi {
     return ReadRetry.ask(
             call, OrderApi.query(call), found -> found.exactStatus() == OrderStatus.PLACED)
         .thenCompose(
-            seen -> {
-              Optional<MarkDishes> mark =
-                  isInKitchen(seen.answer())
-                      ? Cooking.mark(seen.answer().order(), body.steps, call.nowMillis())
-                      : Optional.empty();
-              return mark.isEmpty()
-                  ? CompletableFuture.completedFuture(OrderApi.unchanged(seen))
-                  : write(call, "mark", body, mark.get());
-            });
+            seen ->
+                isInKitchen(seen.answer())
+                    ? markIfNew(call, body, seen)
+                    : CompletableFuture.completedFuture(OrderApi.unchanged(seen)));
   }
 
   /** Whether the command READY has to name the dishes that it is for. */
@@ -55,7 +51,8 @@ final class DishMarkApi {
   }
 
   static CompletableFuture<Reply> declareReady(ApiCallContext call, CommandBody body, Order order) {
-    return write(call, "ready", body.body(), body.declaringReady(order, call.nowMillis()));
+    return tapMillis(call, order)
+        .thenCompose(at -> write(call, "ready", body.body(), body.declaringReady(order, at)));
   }
 
   /** False if the food has left, so that a late tap has nothing to add. Throws other refusals. */
@@ -71,6 +68,22 @@ final class DishMarkApi {
       throw OrderCommandApi.refusal(ProblemCode.ILLEGAL_MOVE, found.order());
     }
     return status.compareTo(OrderStatus.READY) <= 0;
+  }
+
+  private static CompletableFuture<Reply> markIfNew(
+      ApiCallContext call, Request body, QueryResult<OrderQuery.FoundOrder> seen) {
+    Order order = seen.answer().order();
+    return tapMillis(call, order)
+        .thenCompose(
+            at ->
+                Cooking.mark(order, body.steps, at)
+                    .map(mark -> write(call, "mark", body, mark))
+                    .orElseGet(() -> CompletableFuture.completedFuture(OrderApi.unchanged(seen))));
+  }
+
+  private static CompletableFuture<Long> tapMillis(ApiCallContext call, Order order) {
+    return Tap.of(call, order.restaurantId())
+        .thenApply(tap -> OrderCommandApi.stepMillis(call, tap, order));
   }
 
   private static CompletableFuture<Reply> write(

@@ -261,10 +261,7 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
       ApiCallContext call, Command command, OrderQuery.FoundOrder found, ActorRole by, Tap tap) {
     Order order = found.order();
     // An answer or a cancellation takes effect when it arrives. The other steps have happened.
-    long at =
-        STEPS.contains(command.kind) && tap.isLate()
-            ? Math.max(tap.atMillis(), order.placedAtMillis())
-            : calls.nowMillis();
+    long at = STEPS.contains(command.kind) ? stepMillis(call, tap, order) : calls.nowMillis();
     OrderCommand plain = facts(command, found, by, at);
     HandOverRequest request = command.body.handOver();
     if (request == null) {
@@ -296,6 +293,11 @@ record OrderCommandApi(ClusterEndpointWrapper calls, PinCheck pins) {
         .thenCompose(done -> discrepancies.recordIfCashedUp(soldAtMillis, atCounter))
         .thenCompose(isRecorded -> listIfEarly(call, order, facts))
         .thenCompose(dated -> write(call, command, found, dated));
+  }
+
+  /** When a step was taken. One that has waited on its device has the time of its tap. */
+  static long stepMillis(ApiCallContext call, Tap tap, Order order) {
+    return tap.isLate() ? Math.max(tap.atMillis(), order.placedAtMillis()) : call.nowMillis();
   }
 
   /**

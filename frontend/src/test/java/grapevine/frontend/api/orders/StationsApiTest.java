@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
+import grapevine.frontend.api.Tap;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Takeaway;
 import grapevine.ordering.Operation;
+import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.StaffRole;
 import grapevine.ordering.orders.WholeOrders;
@@ -69,6 +71,39 @@ class StationsApiTest {
     done(mark(id, "'0':2,'1':2"));
 
     assertThat(statusAfterTheJob(id)).isEqualTo("READY");
+  }
+
+  @Test
+  void a_mark_that_was_made_offline_has_the_time_of_its_tap() {
+    String id = accepted();
+    frontEnd.skipMillis(Duration.ofMinutes(20).toMillis());
+
+    long started = tap(id, "mark", "{'steps':{'0':1}}", Duration.ofMinutes(15));
+    long finished = tap(id, "mark", "{'steps':{'0':2,'1':2}}", Duration.ofMinutes(5));
+
+    assertThat(statusAfterTheJob(id)).isEqualTo("READY");
+    assertThat(millisOf(id, "PREPARING")).isEqualTo(started);
+    assertThat(millisOf(id, "READY")).isEqualTo(finished + 1);
+  }
+
+  @Test
+  void a_ready_that_was_tapped_offline_has_the_time_of_its_tap() {
+    String id = accepted();
+    done(mark(id, "'1':2"));
+    frontEnd.skipMillis(Duration.ofMinutes(20).toMillis());
+
+    long tapped = tap(id, "ready", "{'amendments':[],'steps':{'1':2}}", Duration.ofMinutes(5));
+
+    assertThat(millisOf(id, "READY")).isEqualTo(tapped);
+  }
+
+  @Test
+  void a_tap_is_never_older_than_its_order() {
+    String id = accepted();
+
+    tap(id, "mark", "{'steps':{'0':1}}", Duration.ofHours(1));
+
+    assertThat(millisOf(id, "PREPARING")).isEqualTo(millisOf(id, "PLACED"));
   }
 
   @Test
@@ -280,6 +315,32 @@ class StationsApiTest {
   private HttpAnswer mark(String id, String steps) {
     frontEnd.skipMillis(1_000);
     return owner.post("/v1/orders/" + id + "/mark", "{'steps':{" + steps + "}}");
+  }
+
+  /** Sends a command that has waited on a device, and returns when it was tapped. */
+  private long tap(String id, String command, String body, Duration age) {
+    long atMillis = frontEnd.nowMillis() - age.toMillis();
+    done(
+        frontEnd.post(
+            "/v1/orders/" + id + "/" + command,
+            body.replace('\'', '"'),
+            "Authorization",
+            frontEnd.bearer("owner", Role.RESTAURANT),
+            Tap.HEADER,
+            "{\"atMillis\":%d}".formatted(atMillis),
+            "Idempotency-Key",
+            "a-tap-at-" + atMillis));
+    return atMillis;
+  }
+
+  private long millisOf(String id, String status) {
+    return read(owner, id)
+        .path("events")
+        .valueStream()
+        .filter(event -> event.path("status").asText().equals(status))
+        .mapToLong(event -> Rfc3339.toMillis(event.path("at").asText()))
+        .findFirst()
+        .orElseThrow();
   }
 
   private String statusAfterTheJob(String id) {

@@ -63,18 +63,13 @@ class CustomerTrackingTest {
   }
 
   private void review() {
-    browser.click("input[name=stars][value='4']");
-    browser.type("#review-text", "Still warm");
-    browser.click("#review");
+    sendReview();
     browser.awaitText("#review-said", "Thank you");
     browser.run("location.reload()");
     browser.awaitText("#own-review", "a guest");
-    browser.click("#remove-review");
-    browser.click("//dialog//button[.='Remove']");
+    browser.click("#remove-review", "//dialog//button[.='Remove']");
     browser.awaitText("#review-said", "removed");
-    browser.click("input[name=stars][value='4']");
-    browser.type("#review-text", "Still warm");
-    browser.click("#review");
+    sendReview();
     browser.click("#change-review");
     browser.type("#review-name", "Ada K.");
     browser.picture("review-form");
@@ -84,6 +79,12 @@ class CustomerTrackingTest {
     assertThat(browser.barriers()).isEmpty();
     browser.visit(home + "/#/menu/" + Customer.RESTAURANT);
     browser.awaitShown("Still warm");
+  }
+
+  private void sendReview() {
+    browser.click("input[name=stars][value='4']");
+    browser.type("#review-text", "Still warm");
+    browser.click("#review");
   }
 
   @Test

@@ -58,8 +58,7 @@ class MenuFileTest {
     browser.picture("owner-file");
     assertThat(dishes()).doesNotContain("Leek soup");
     browser.click("#missing-leave");
-    browser.click("#save-menu");
-    browser.awaitText("#found", "2 added");
+    save("2 added");
     assertThat(dishes()).contains("Leek soup").doesNotContain("Classic beef burger");
 
     choose("pence.csv", WHOLE_NUMBERS);
@@ -84,9 +83,7 @@ class MenuFileTest {
     browser.click("#column-price option[value='4']");
     browser.awaitText("#understood", "£6.15");
     browser.awaitText("#unused", "Columns: Eat in price");
-    browser.click("#save-menu");
-
-    browser.awaitText("#found", "1 added");
+    save("1 added");
     assertThat(dishes()).contains("Kipper", "\"pricePence\":615");
     assertThat(browser.complaints()).isEmpty();
   }
@@ -130,9 +127,7 @@ class MenuFileTest {
     Workers.look(browser, "variants in a file");
     browser.click("#accept-hours-0");
     browser.picture("owner-file-variants");
-    browser.click("#save-menu");
-
-    browser.awaitText("#found", "3 added");
+    save("3 added");
     assertThat(dishes()).contains("Mon-Sun 12:00-14:00", "group_extras");
     assertThat(browser.complaints()).isEmpty();
   }
@@ -143,8 +138,7 @@ class MenuFileTest {
     choose(
         "old.csv",
         "Category,Dish,Price,Allergens,Available\nTarts,Plum tart,4.00,milk,yes\nTarts,Fig tart,4.00,eggs,no\n");
-    browser.click("#save-menu");
-    browser.awaitText("#found", "2 added");
+    save("2 added");
 
     choose(
         "new.csv",
@@ -156,16 +150,14 @@ class MenuFileTest {
     Workers.look(browser, "what an import will do");
     browser.picture("owner-import-plan");
     browser.click("#keep-withdrawn");
-    browser.click("#save-menu");
-    browser.awaitText("#found", "1 added, 1 changed");
+    save("1 added, 1 changed");
     assertThat(dishes()).containsOnlyOnce("Plum tart").doesNotContain("Fig tart");
 
     browser.visit(home + "/kitchen#/menu/" + Customer.RESTAURANT);
     browser.click("[data-more^=fig-tart]");
     Workers.look(browser, "a withdrawn dish");
     browser.picture("owner-withdrawn-dish");
-    browser.click("[data-do=delete]");
-    browser.click("dialog .main");
+    browser.click("[data-do=delete]", "dialog .main");
     await("the dish is gone").until(() -> !browser.driver().getPageSource().contains("Fig tart"));
     assertThat(browser.complaints()).isEmpty();
   }
@@ -182,11 +174,15 @@ class MenuFileTest {
       Path saved = folder.resolve("menu-" + Customer.RESTAURANT + "." + format);
       await("saved as " + format).until(() -> Files.exists(saved));
       browser.find("#menu-file").sendKeys(saved.toString());
-      browser.click("#save-menu");
-      browser.awaitText("#found", "0 taken off the menu");
+      save("0 taken off the menu");
     }
     browser.awaitText("#found", "0 added, 0 changed");
     assertThat(browser.complaints()).isEmpty();
+  }
+
+  private void save(String outcome) {
+    browser.click("#save-menu");
+    browser.awaitText("#found", outcome);
   }
 
   private void choose(String name, String content) throws IOException {

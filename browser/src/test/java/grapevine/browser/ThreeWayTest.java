@@ -32,6 +32,7 @@ class ThreeWayTest {
         ['two types are not mixed', {type: 'P', max: 1}, {type: 'A'}, {type: 'P', max: 1, min: 2}, QUESTION],
         ['two lists of words are a question', [], ['milk'], ['nuts'], QUESTION],
         ['both may add or remove an allergen', {allergens: ['soya', 'eggs']}, {allergens: ['eggs', 'milk']}, {allergens: ['soya', 'eggs', 'nuts']}, {allergens: ['eggs', 'milk', 'nuts']}],
+        ['other lists of words are not merged', {diet: []}, {diet: ['vegan']}, {diet: ['halal']}, QUESTION],
         ['rows without a name are not matched', [{x: 1}, {x: 2}], [{x: 3}, {x: 2}], [{x: 1}, {x: 4}], QUESTION],
         ['neither are rows with the same name', [a, a], [dearer(a), a], [a, dearer(a)], QUESTION],
         ['changes of different rows are both kept', [a, b], [dearer(a), b], [a, dearer(b)], [dearer(a), dearer(b)]],
@@ -44,7 +45,7 @@ class ThreeWayTest {
         ['two new orders are a question', [a, b, c], [b, a, c], [a, c, b], QUESTION],
         ['a save that is repeated adds its row once', [a], [a, b], [a, {id: 7, ...b}], [a, {id: 7, ...b}]],
       ].forEach(([rule, opened, typed, current, expected]) => {
-        const {merged, hasConflict} = merge(opened, typed, current);
+        const {merged, hasConflict} = merge(opened, typed, current, {wordSets: ['allergens']});
         const result = hasConflict ? QUESTION : merged;
         console.log(isSame(result, expected) ? 'holds' : `${rule}: ${JSON.stringify(result)}`);
       });

@@ -8,6 +8,9 @@ import {fold, unfold} from './kitchen-form.js';
 
 export const NO_EXTRA_ALLERGENS = t('No extra allergens');
 
+/** For a form with these fields. Choosing one person's list would drop the allergen that the other has added. */
+export const ALLERGEN_SETS = ['allergens'];
+
 let questions = 0;
 
 /**

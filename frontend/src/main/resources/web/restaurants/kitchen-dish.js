@@ -13,7 +13,7 @@ import {money} from '../shared/format.js';
 import {region, t} from '../shared/i18n.js';
 import {address, go} from '../shared/router.js';
 import {tax} from '../shared/tax-name.js';
-import {allergenQuestion, dietQuestion, NO_EXTRA_ALLERGENS} from './kitchen-allergens.js';
+import {ALLERGEN_SETS, allergenQuestion, dietQuestion, NO_EXTRA_ALLERGENS} from './kitchen-allergens.js';
 import {availabilityFields, headingAvailability} from './kitchen-availability.js';
 import {stepEditor} from './kitchen-deal.js';
 import {dishTaxField} from './kitchen-dish-tax.js';
@@ -100,7 +100,7 @@ function form({menu, dish, asDeal, asHalves, taxes, photo, beside, current, hasB
   const place = ({option}) => dish.options.includes(option) ? dish.options.indexOf(option) : option ? dish.options.length : -1;
   const editors = () => [...hasVariants() ? [variants] : [], ...deal.rows(), ...options.rows()].sort((one, other) => place(one) - place(other));
   const element = saving({
-    id: 'dish', label: t('Save dish'), save, beside, current,
+    id: 'dish', label: t('Save dish'), save, beside, current, wordSets: ALLERGEN_SETS,
     fields: () => ({'/name': name, '/category': heading, '/pricePence': price, '/description': description, ...words.fields, ...rules.fields,
       ...taxes && {'/taxesLike': taxes, '/taxPercent': taxes}, ...!halves && fieldsOfRows('/options', editors())}),
     read() {

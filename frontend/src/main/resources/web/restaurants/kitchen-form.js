@@ -20,12 +20,15 @@ const snapshots = new WeakMap();
  *     if the person has declined. `changes` has only those fields of the content that differ from what is stored
  * @param current for a form that edits something stored: draws it again from fresh data, as any content that has this form in it.
  *     What others have saved in the meantime then goes into the content for `save`
+ * @param storedAtFirst the stored content, if the form opens with a proposal instead. That then counts as typed
+ * @param wordSets as in three-way.js
  * @param redraw (fresh content) shows that in place of the form, if more than the form has to be replaced
  * @param fields () => the fields by the pointers of refusals, such as {'/name': field}
  * @param beside further buttons and links, shown after the one that saves
  * @return the form, with settle(): to be called after a script has filled it with what is stored
  */
-export function saving({id, label, read, save, current = /** @type {any} */ (null), redraw = /** @type {any} */ (null), fields = () => ({}), beside = null}, ...content) {
+export function saving({id, label, read, save, current = /** @type {any} */ (null), storedAtFirst = /** @type {any} */ (null), wordSets = /** @type {string[]} */ ([]),
+  redraw = /** @type {any} */ (null), fields = () => ({}), beside = null}, ...content) {
   const said = h('div', {id: `${id}-said`, 'aria-live': 'polite'});
   const press = h('button', {type: 'submit', class: 'main', id: `save-${id}`}, label);
   const snapshot = () => ({content: (current && copyOf(read(true))) ?? {}, values: valuesOf(form)});
@@ -71,7 +74,7 @@ export function saving({id, label, read, save, current = /** @type {any} */ (nul
     return form;
   };
   const send = async typed => {
-    const request = current ? await withNewerChanges(opened, typed, readCurrent) : {wanted: typed.content};
+    const request = current ? await withNewerChanges(opened, typed, readCurrent, wordSets) : {wanted: typed.content};
     if (!request) {
       return false;
     }
@@ -115,7 +118,7 @@ export function saving({id, label, read, save, current = /** @type {any} */ (nul
   // The caller may still be filling the form.
   queueMicrotask(() => {
     markSaved = guardFields(form);
-    opened = snapshot();
+    opened = {...snapshot(), ...(storedAtFirst && {content: storedAtFirst})};
   });
   return Object.assign(form, {settle, said});
 }

@@ -8,6 +8,7 @@ import {may} from '../shared/rights.js';
 import {address, go} from '../shared/router.js';
 import {choiceSearch} from './choice-search.js';
 import {dishPicker} from './dish-picker.js';
+import {ALLERGEN_SETS} from './kitchen-allergens.js';
 import {fold, saving} from './kitchen-form.js';
 import {choiceSwitches, menuPath, reporter, staffMenu} from './kitchen-menu-parts.js';
 import {optionEditor} from './kitchen-options.js';
@@ -63,7 +64,7 @@ export async function groupView(context) {
     }
   };
   const form = saving({
-    id: 'group', label: t('Save group'), fields: option.fields, read: option.read, current: group && (() => groupView(context)),
+    id: 'group', label: t('Save group'), fields: option.fields, read: option.read, current: group && (() => groupView(context)), wordSets: ALLERGEN_SETS,
     beside: [h('a', {class: 'button quiet', href: back}, t('Cancel')), group && button(t('Delete'), () => trying(said, erase), {class: 'quiet', id: 'delete-group'})],
     async save(edited, key) {
       if (groupId) {

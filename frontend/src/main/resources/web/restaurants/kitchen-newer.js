@@ -18,16 +18,17 @@ import {changesBetween, isSame, merge} from '../shared/three-way.js';
  * @param {Snapshot} opened
  * @param {Snapshot} typed
  * @param {() => Promise<Snapshot>} readCurrent
+ * @param {string[]} wordSets as in three-way.js
  * @return {Promise<{wanted: any, changes: Record<string, any>} | null>} null if the person goes back to the form
  */
-export async function withNewerChanges(opened, typed, readCurrent) {
+export async function withNewerChanges(opened, typed, readCurrent, wordSets) {
   /** @type {{content: any, winner: import('../shared/three-way.js').Side} | null} */
   let answer = null;
   // There can be more changes by the time the question is answered.
   for (;;) {
     const current = await readCurrent();
     const winner = answer && isSame(answer.content, current.content) ? answer.winner : undefined;
-    const {merged, hasConflict} = merge(opened.content, typed.content, current.content, winner);
+    const {merged, hasConflict} = merge(opened.content, typed.content, current.content, {winner, wordSets});
     if (!hasConflict || winner) {
       return {wanted: merged, changes: changesBetween(current.content, merged)};
     }

@@ -11,6 +11,7 @@ import {growing, saving} from './kitchen-form.js';
 
 /**
  * @typedef {{id?: number, name: string}} Row
+ * @typedef {Row & {categories: string[]}} Filled
  * @typedef {{stations: Row[], fallback: string, makers: Record<string, string>}} Content the last two name a station by keyOf
  */
 
@@ -23,25 +24,24 @@ const keyOf = ({id, name}) => (id ? String(id) : `new ${name}`);
 /** @param {{argument: string, leaving: AbortSignal}} context */
 export async function stationsView({argument: id, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}`;
-  /** @type {() => Promise<HTMLElement>} */
-  const current = async () => {
+  /** @type {(rowsOf: (shop: Api<'Stations'>) => Filled[]) => Promise<HTMLElement>} */
+  const draw = async rowsOf => {
     const [shop, {items}] = await Promise.all([get(`${path}/stations`, {signal: leaving}), get(`${path}/menu/items`, {signal: leaving})]);
     const categories = /** @type {Api<'KitchenDishes'>['items']} */ (items).map(dish => dish.category);
-    return stationsForm(path, shop, [...new Set(categories)], current);
+    return stationsForm(path, shop, rowsOf(shop), [...new Set(categories)], () => draw(({stations}) => stations));
   };
-  return [h('h1', {}, t('Stations')), await current()];
+  return [h('h1', {}, t('Stations')), await draw(proposed)];
 }
 
-/** @type {(shop: Api<'Stations'>) => (Row & {categories: string[]})[]} A shop without stations starts from what this device has shown so far. */
+/** @type {(shop: Api<'Stations'>) => Filled[]} A shop without stations starts from what this device has shown so far. */
 function proposed({restaurantId, stations}) {
   const old = stations.length === 0 && oldChoiceAt(restaurantId);
   const named = (/** @type {string[]} */ categories) => ({name: categories[0].slice(0, NAME_CHARS), categories});
   return old ? [old.hidden, old.shown].filter(each => each.length > 0).map(named) : stations;
 }
 
-/** @type {(path: string, shop: Api<'Stations'>, categories: string[], current: () => Promise<HTMLElement>) => HTMLElement} */
-function stationsForm(path, shop, categories, current) {
-  const first = proposed(shop);
+/** @type {(path: string, shop: Api<'Stations'>, first: Filled[], categories: string[], current: () => Promise<HTMLElement>) => HTMLElement} */
+function stationsForm(path, shop, first, categories, current) {
   const list = growing({
     id: 'station-rows',
     words: [t('Add a station'), t('Remove this station')],
@@ -72,6 +72,7 @@ function stationsForm(path, shop, categories, current) {
       label: t('Save stations'),
       beside: null,
       current,
+      storedAtFirst: shop.stations.length === 0 && {stations: [], fallback: '', makers: {}},
       read: () => ({
         stations: list.read(),
         fallback: keyIn(fallback),

@@ -27,10 +27,12 @@ export const changesBetween = (before, after) =>
  * @param {any} opened
  * @param {any} typed
  * @param {any} current
- * @param {Side} [winner] whose value applies where both have changed the same thing in different ways
+ * @param {object} [options]
+ * @param {Side} [options.winner] whose value applies where both have changed the same thing in different ways
+ * @param {string[]} [options.wordSets] the names of the fields, at any depth, whose lists keep what either side has added or removed
  * @return {{merged: any, hasConflict: boolean}}
  */
-export function merge(opened, typed, current, winner = 'typed') {
+export function merge(opened, typed, current, {winner = 'typed', wordSets = []} = {}) {
   let hasConflict = false;
   /** @type {(base: any, mine: any, theirs: any, field?: string) => any} */
   const mergeValue = (base, mine, theirs, field = '') => {
@@ -44,8 +46,7 @@ export function merge(opened, typed, current, winner = 'typed') {
     if (isRecord(mine) && isRecord(theirs) && mine.type === theirs.type) {
       return Object.fromEntries(keysOf(mine, theirs).map(key => [key, mergeValue(base?.[key], mine[key], theirs[key], key)]));
     }
-    // Choosing one person's list would drop the allergen that the other has added.
-    if (field === 'allergens' && Array.isArray(mine) && Array.isArray(theirs)) {
+    if (wordSets.includes(field) && Array.isArray(mine) && Array.isArray(theirs)) {
       return [...new Set([...mine, ...theirs])].filter(word => !base?.includes(word) || (mine.includes(word) && theirs.includes(word)));
     }
     const rows = matchRows(base, mine, theirs);

@@ -129,6 +129,68 @@ class StationsPageTest {
   }
 
   @Test
+  void the_grill_reads_how_many_to_make_for_two_deals_and_what_not_to_make_after_an_undo() {
+    browser.click("#choose-station", "dialog li:first-child button");
+    String deals = shop.sellMealDeals();
+    browser.awaitText(Workers.card(deals) + " .what", "2 × Kebab Meal 2 × Chips #11 (1 per meal)");
+    browser.click(Workers.press(deals, "open"));
+    assertThat(Workers.printed(browser, Workers.pressOpened(deals, "print")))
+        .contains("2 × Chips (1 per meal)");
+    browser.click(Workers.pressOpened(deals, "close"));
+
+    String drink = shop.sell("Cola");
+    String mixed = shop.sell("2 Lamb Shish,Cola");
+    browser.find(Workers.card(mixed));
+    for (String sale : List.of(drink, mixed)) {
+      shop.send("POST", "/v1/orders/" + sale + "/void", "{'reason':'Undone at once'}");
+      browser.awaitGone(Workers.card(sale));
+    }
+
+    browser.awaitText("[data-lost='" + mixed + "']", "Do not make: 2 × Lamb Shish");
+    assertThat(browser.text("#lost")).doesNotContain("Cola");
+    assertThat(browser.count("[data-lost]")).isOne();
+    browser.picture("station-voided");
+    Workers.look(browser, "a station's voided sale");
+  }
+
+  @Test
+  void one_tap_does_not_finish_a_dish_that_was_added_before_the_tap_arrives() {
+    shop.at("PUT", "/stations", "{'stations':[]}");
+    browser.driver().navigate().refresh();
+    browser.click("#board-settings", "#one-tap", "#board-settings");
+    String order = shop.sell("Lamb Chops");
+    browser.find(Workers.press(order, "collect"));
+    browser.offline(true);
+    tap(order, "collect");
+    browser.awaitText(Workers.card(order), "Completed");
+    shop.amend(order, "Chips");
+    browser.offline(false);
+
+    // The hand-over asks about the added dish, after the steps before it have been sent.
+    browser.find("dialog");
+    assertThat(statusOf(order)).isEqualTo("PREPARING");
+    browser.awaitText(Workers.card(order), "1 × Lamb Chops #9 Done 1 × Chips");
+    browser.click("//dialog//button[.='The customer has left with it as it was']");
+    browser.awaitGone(Workers.card(order));
+  }
+
+  @Test
+  void a_devices_own_categories_are_never_taken_for_what_somebody_else_has_saved() {
+    browser.run(
+        "localStorage.setItem('grapevine.station.%s', JSON.stringify({shown: ['Sides'], hidden: ['Grill'], categories: {}}))"
+            .formatted(shop.id));
+    browser.visit(shop.home + "/kitchen#/stations/" + shop.id);
+    browser.find("#save-stations");
+    shop.at("PUT", "/stations", "{'stations':[]}");
+
+    browser.click("#save-stations");
+
+    browser.awaitText("#stations-said", "Saved.");
+    assertThat(shop.at("GET", "/stations", "").path("stations")).isEmpty();
+    assertThat(browser.count("#station-rows li")).isZero();
+  }
+
+  @Test
   void a_device_whose_station_is_deleted_asks_and_takes_no_dishes_of_the_others() {
     chooseTheBar();
     shop.at("PUT", "/stations", "{'stations':[{'name':'Grill'},{'name':'Cellar'}]}");

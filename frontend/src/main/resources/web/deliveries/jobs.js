@@ -12,6 +12,7 @@ import {collectMark, moneyTrouble} from '../payments/due.js';
 import {markedNumber} from '../payments/test-orders.js';
 import {mapLink, pinLink} from '../places/map.js';
 import {account} from '../shared/api.js';
+import {isInKitchen} from '../shared/dish-steps.js';
 import {button, complaint, fill, h, notice} from '../shared/dom.js';
 import {distance, isOver, restaurantLines, statusText, typed, when} from '../shared/format.js';
 import {t, tParts} from '../shared/i18n.js';
@@ -232,7 +233,7 @@ function ownCard(first) {
     if (shown !== step) {
       shown = step;
       // On the road, the customer's address comes first. The restaurant's number is still needed if nobody opens.
-      (['ACCEPTED', 'PREPARING', 'READY'].includes(status) ? wrong : actions).after(from);
+      (isInKitchen({status}) ? wrong : actions).after(from);
       // The address goes when the courier says that it is over, also without a connection.
       fill(way, !isOver(status) && status !== LATER.release && deliverTo(now));
       fill(actions, steps({...order, status}, doing));
@@ -274,7 +275,7 @@ function steps(order, doing) {
     const done = completion(order, doing, true);
     return [h('p', {class: 'actions'}, done.buttons, failed.open), done.form, failed.form];
   }
-  return ['ACCEPTED', 'PREPARING', 'READY'].includes(order.status) && h('p', {class: 'actions'},
+  return isInKitchen(order) && h('p', {class: 'actions'},
     order.status === 'READY' && button(t('Picked up'), () => doing('pick-up'), {class: 'main', 'data-do': 'pick-up'}),
     button(t('Unassign me'), () => doing('release'), {class: 'quiet', 'data-do': 'release'}));
 }

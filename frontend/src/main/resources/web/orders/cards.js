@@ -7,6 +7,7 @@ import {approval, hasAuthor} from '../pins/sign-in.js';
 import {addressWarning, mapLink, pinLink} from '../places/map.js';
 import {account, get, newKey, post} from '../shared/api.js';
 import {call, lineFacts} from '../shared/dish-facts.js';
+import {isInKitchen} from '../shared/dish-steps.js';
 import {button, collapsible, confirmed, field, fill, h, notice, setText, submitted, unlessBusy} from '../shared/dom.js';
 import {addressLines, capital, clock, dishName, ERASED, typed, when} from '../shared/format.js';
 import {isOffline, onConnection} from '../shared/frontends.js';
@@ -14,7 +15,7 @@ import {region, t, tParts} from '../shared/i18n.js';
 import {reasonText} from '../shared/reasons.js';
 import {cooksAt} from '../shared/rights.js';
 import {idCheckForm} from './id-check.js';
-import {kitchenDish, kitchenText} from './kitchen-lines.js';
+import {countPrefix, kitchenDish, kitchenText, perMeal} from './kitchen-lines.js';
 
 const MINUTE_MILLIS = 60_000;
 /** Longer than cooking and delivering usually take. */
@@ -259,7 +260,7 @@ export function courierOf(order) {
   if (order.status === 'OUT_FOR_DELIVERY') {
     return pickedUp(name, lastStep(order));
   }
-  if (order.service !== 'DELIVERY' || !['ACCEPTED', 'PREPARING', 'READY'].includes(order.status)) {
+  if (order.service !== 'DELIVERY' || !isInKitchen(order)) {
     return '';
   }
   if (!order.courier) {
@@ -302,7 +303,7 @@ function dishLine(line) {
     h('p', {class: 'dish-name'}, h('span', {class: line.quantity > 1 ? 'count several' : 'count'}, `${line.quantity} ×`), ' ', h('span', {}, nameMark(name, menuName), numberMark(number),
       line.adultsOnly && !line.parts?.some(part => part.adultsOnly) && adultsMark(),
       line.ordered > line.quantity && h('span', {class: 'was'}, ' ', t('(was {{quantity}})', {quantity: line.ordered})), onMenu(menuName), line.isShared && sharedMark(), line.isDone && doneMark())),
-    choices.length > 0 && h('ul', {class: 'plain choices'}, choices.map(choiceLine)),
+    choices.length > 0 && h('ul', {class: 'plain choices'}, choices.map(choice => choiceLine(choice, line.quantity))),
     line.note && h('p', {class: 'typed note'}, line.note),
     h('p', {class: 'allergens'}, dealPrefix(line), lineFacts(line)));
 }
@@ -310,9 +311,13 @@ function dishLine(line) {
 /** An order knows the allergens only of a whole meal deal, and a station may have just its drink. */
 export const dealPrefix = line => line.isPartOfDeal ? `${t('In the whole meal deal:')} ` : '';
 
-const choiceLine = ({text, isKey, count, number, adultsOnly, own, menuName}) => h('li', {class: count ? 'key-choice part' : isKey && 'key-choice'},
-  count && `${count} × `, nameMark(text, menuName), numberMark(number), adultsOnly && adultsMark(),
-  own.length > 0 && [' ', h('ul', {class: 'plain of-part'}, own.map(each => h('li', {}, each)))], onMenu(menuName));
+function choiceLine(choice, quantity) {
+  const {text, isKey, count, number, adultsOnly, own, menuName} = choice;
+  const each = perMeal(choice, quantity);
+  return h('li', {class: count ? 'key-choice part' : isKey && 'key-choice'},
+    countPrefix(choice, quantity), nameMark(text, menuName), numberMark(number), adultsOnly && adultsMark(), each && [' ', h('span', {class: 'per-meal'}, each)],
+    own.length > 0 && [' ', h('ul', {class: 'plain of-part'}, own.map(label => h('li', {}, label)))], onMenu(menuName));
+}
 
 /** A kitchen name is larger than a name from the menu. */
 export const nameMark = (name, isKitchenName) => isKitchenName ? h('span', {class: 'kitchen-name'}, name) : name;

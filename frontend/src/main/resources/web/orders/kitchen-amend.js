@@ -45,8 +45,9 @@ export const addDishes = (order, said, changed) => button(t('Add dishes'), async
  * @type {(order: Order, said: HTMLElement) => HTMLElement}
  */
 export const moreForTable = ({restaurantId, table, allergy, mentionsAllergy, note, lines}, said) => button(t('More for this table'), () => {
-  if (whyNotParked(restaurantId)) {
-    fill(said, notice('info', h('p', {}, whyNotParked(restaurantId))));
+  const refusal = whyNotParked(restaurantId);
+  if (refusal) {
+    fill(said, notice('info', h('p', {}, refusal)));
     return;
   }
   const notes = mentionsAllergy && !allergy ? [note, ...lines.map(line => line.note)].filter(Boolean).join('\n') : '';

@@ -3,6 +3,7 @@
 import {authorId} from '../pins/author.js';
 import {hasAuthor} from '../pins/sign-in.js';
 import {getOrCopy} from '../shared/copies.js';
+import {isInKitchen} from '../shared/dish-steps.js';
 import {answerOf, button, complaint, confirmed, fill, h} from '../shared/dom.js';
 import {typed} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
@@ -10,8 +11,6 @@ import {may} from '../shared/rights.js';
 import {address, progress} from '../shared/router.js';
 import {completion, deliverTo, isInHouse, stepOf, withReason} from './cards.js';
 import {counterPaths} from './kitchen-offline.js';
-
-const IN_KITCHEN = ['ACCEPTED', 'PREPARING', 'READY'];
 
 /**
  * Returns an element with show(order).
@@ -46,7 +45,7 @@ function steps(order, command, isOpened) {
   }
   const takeOut = async () => await hasAuthor() && await command('hand-over') && command('pick-up');
   // A card that is being cooked has one button, so that it keeps its height.
-  return (isOpened ? IN_KITCHEN.includes(order.status) : order.status === 'READY') && [way, h('p', {class: 'actions'},
+  return (isOpened ? isInKitchen(order) : order.status === 'READY') && [way, h('p', {class: 'actions'},
     order.status === 'READY' && (order.courier ? isOurs && main(t('Out for delivery'), 'pick-up') : main(t('Deliver it myself'), 'take-out', takeOut)),
     (isOpened || !order.courier) && hand,
     order.courier && quiet(t('Unassign driver'), 'take-back', async () => await maySnatch(order) && command('take-back')))];

@@ -2,6 +2,7 @@
 // An order's dishes in the words that the cook reads. The board, its totals and the tickets all show these.
 
 import {dishName, partLabel, typed} from '../shared/format.js';
+import {t} from '../shared/i18n.js';
 
 /**
  * @typedef {Api<'QuotedLine'>} Line
@@ -35,6 +36,12 @@ function kitchenChoice({choices, variant, parts = [], kitchen}, index) {
   return [{text, isKey: true, count: choices.filter(each => each === label).length, number: named?.number, adultsOnly, own: (named?.choices ?? own).map(typed),
     menuName: isRenamed ? typed(label) : undefined}];
 }
+
+/** @type {(choice: KitchenChoice, quantity: number) => string} For a dish of a meal deal, the count is that of all the line's portions. */
+export const countPrefix = ({count}, quantity) => count ? `${count * quantity} × ` : '';
+
+/** @type {(choice: KitchenChoice, quantity: number) => string} Keeps the cook from multiplying that count again. */
+export const perMeal = ({count}, quantity) => count && quantity > 1 ? t('({{number}} per meal)', {number: count}) : '';
 
 /** @type {(dish: {name: string, number?: string}) => string} The number follows the name, because after "2 ×" it would read as a quantity. */
 export const numbered = ({name, number}) => number ? `${name} #${number}` : name;

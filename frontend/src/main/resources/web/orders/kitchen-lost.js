@@ -11,7 +11,9 @@ import {isOffline, onOfflineChange} from '../shared/frontends.js';
 import {labelled, t, tParts} from '../shared/i18n.js';
 import {reasonText} from '../shared/reasons.js';
 import {read, write} from '../shared/store.js';
-import {lastStep} from './cards.js';
+import {lastStep, linesLeft} from './cards.js';
+import {kitchenDish} from './kitchen-lines.js';
+import {atThisStation, stationAt} from './kitchen-station.js';
 
 const LOST = ['EXPIRED', 'REJECTED', 'CANCELLED', 'DELIVERY_FAILED'];
 const OUTCOMES = {
@@ -47,8 +49,12 @@ export function dismissEnded(ids) {
 /** Whether somebody has to look at the money of an order that was handed over. */
 const isAmiss = order => order.unpaidPence > 0 || isCrossed(order) || (order.status === 'COMPLETED' && overpaid(order) > 0);
 
-/** A sale that the counter voided at once, before any cook had started it. */
+/** This station's dishes in an order that was cancelled or voided. They may be on the grill, even if nobody has tapped the card. */
+const calledOffHere = order => order.status === 'CANCELLED' && stationAt(order.restaurantId) ? linesLeft(atThisStation(order)) : [];
+
+/** A sale that the counter voided at once, before any cook had started it. A station has rung for its dishes by then, so it is told. */
 const isUndone = order => order.atCounter && order.status === 'CANCELLED' && overpaid(order) === 0 && !order.events.some(event => event.status === 'PREPARING')
+  && calledOffHere(order).length === 0
   && Date.parse(lastStep(order)?.at) - Date.parse(order.placedAt) < UNDONE_MILLIS;
 
 // What this page did itself is no news. The stream can have told of it before the answer. But a hand-over can find its order ended.
@@ -81,7 +87,7 @@ export function lostOrders(path, leaving, ended) {
     };
     fill(element, left.length > 0 && h('section', {class: 'lost', 'aria-label': t('Missed, cancelled and unpaid orders')},
       h('ul', {class: 'plain'}, left.map(order => h('li', {'data-lost': order.id},
-        h('span', {}, tParts('{{number}}, placed {{time}}: {{outcome}}', {number: h('strong', {}, markedNumber(order)), time: when(order.placedAt), outcome: why(order)}), callerOf(order)),
+        h('span', {}, doNotMake(order), tParts('{{number}}, placed {{time}}: {{outcome}}', {number: h('strong', {}, markedNumber(order)), time: when(order.placedAt), outcome: why(order)}), callerOf(order)),
         order.status === 'EXPIRED' && !order.erased && !order.test && reentering(order, () => dismiss([order])),
         button(t('Dismiss'), () => dismiss([order]), {class: 'quiet tiny', 'aria-label': t('Dismiss {{number}}', {number: order.number})})))),
       left.length > 1 && button(t('Dismiss all'), () => dismiss(left), {class: 'quiet tiny', id: 'dismiss-all'})));
@@ -125,6 +131,11 @@ export function lostOrders(path, leaving, ended) {
       }
     },
   };
+}
+
+function doNotMake(order) {
+  const dishes = calledOffHere(order).map(line => `${line.quantity} × ${kitchenDish(line).name}`).join(', ');
+  return dishes && h('strong', {class: 'called-off'}, t('Do not make: {{dishes}}', {dishes}));
 }
 
 /** The customer of an expired order may still want it. */

@@ -3,13 +3,13 @@
 
 import {dishesOf, isDone, stateOf, toFinish, toReopen, toStart} from '../shared/dish-steps.js';
 import {button, checkbox, choiceOf, confirmed, h} from '../shared/dom.js';
-import {isAvailable} from '../shared/features.js';
 import {typed} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
 import {hasDishes, partsOf, stillToCook} from '../shared/stations.js';
 import {elsewhereText, startCooking} from './cards.js';
 import {kitchenDish, kitchenText} from './kitchen-lines.js';
 import {atThisStation, chosenStation, hasStations, stationAt, stationsOf} from './kitchen-station.js';
+import {readyRequest} from './kitchen-undo.js';
 
 /**
  * @typedef {Api<'Order'>} Order
@@ -101,25 +101,17 @@ export function stationButtons(order, command, finishing, isOneTap) {
     : button(t('Done'), () => mark(order, command, toFinish(begun)), {class: 'main', 'data-do': 'done'});
 }
 
-/** @type {(order: Order) => Api<'ReadyRequest'>} So the tap finishes nothing that is added or sent back before it arrives. */
-const seenOf = order => ({
-  amendments: (order.amendments ?? []).map(({id}) => id),
-  steps: Object.fromEntries(dishesOf(order).flatMap(({name, step}) => (step > 0 ? [[name, step]] : []))),
-});
-
 /** @type {(order: Order, command: Command) => HTMLElement} It is for the whole order, so it asks first if a station has not finished. */
 export function readyButton(order, command) {
   const open = partsAt(order).filter(({state}) => state !== 'done');
   // A device with its own list of categories cannot know how far the others are.
-  const doubt =
-    open.length > 0
-      ? t('Not done yet: {{stations}}.', {stations: open.map(nameOf).join(', ')})
-      : !hasStations(order.restaurantId) && elsewhereText(atThisStation(order)) && `${elsewhereText(atThisStation(order))}.`;
+  const elsewhere = !hasStations(order.restaurantId) && elsewhereText(atThisStation(order));
+  const doubt = open.length > 0 ? t('Not done yet: {{stations}}.', {stations: open.map(nameOf).join(', ')}) : elsewhere && `${elsewhere}.`;
   const ready = async () => {
     const question = t('Is all of {{number}} ready?', {number: order.number});
     const text = `${doubt} ${t('The order then shows as ready, and leaves every station’s list.')}`;
     if (!doubt || (await confirmed(question, text, t('All is ready'), t('Not yet'), {noFirst: true}))) {
-      await command('ready', isAvailable('stations') ? seenOf(order) : {});
+      await command('ready', readyRequest(order));
     }
   };
   return button(open.length > 0 ? t('All ready…') : t('Ready'), ready, {class: open.length > 0 ? 'quiet' : 'main', 'data-do': 'ready'});

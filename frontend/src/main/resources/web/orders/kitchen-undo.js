@@ -9,6 +9,7 @@ import {authorId, isOwnSale, worksAlone} from '../pins/author.js';
 import {approval, hasAuthor} from '../pins/sign-in.js';
 import {printerSettings} from '../printing/printer.js';
 import {actsAsTablet, get} from '../shared/api.js';
+import {dishesOf} from '../shared/dish-steps.js';
 import {button, complaint, fill} from '../shared/dom.js';
 import {isAvailable} from '../shared/features.js';
 import {isOffline} from '../shared/frontends.js';
@@ -29,6 +30,12 @@ const holdFor = move => move === 'accept' && printerSettings().kinds.includes('k
 
 /** @param {object | (() => object)} body */
 const made = body => typeof body === 'function' ? body() : body;
+
+/** @type {(order: Api<'Order'>) => Api<'ReadyRequest'>} It names what the screen shows, so the tap finishes nothing that is added or sent back before it arrives. */
+export const readyRequest = order => !isAvailable('stations') ? {} : {
+  amendments: (order.amendments ?? []).map(({id}) => id),
+  steps: Object.fromEntries(dishesOf(order).flatMap(({name, step}) => step > 0 ? [[name, step]] : [])),
+};
 
 /**
  * Asks who voids or cancels a paid sale on a paired tablet, and for the PIN of its seller or of a manager (T9).
@@ -126,14 +133,14 @@ export function undoable(first, other, said, leaving, changed) {
     const moves = order.status === 'PLACED' && isStalled(id) ? [] : waitingIn(laneOf(id)).filter(tap => MOVES.includes(tap.command));
     return moves.reduce(afterTap, answered && answered.events.length > order.events.length ? answered : order);
   };
-  /** @type {(skipped: string[]) => Command} */
+  /** @type {(skipped: {step: string, body: object}[]) => Command} */
   const after = skipped => async (name, body = {}, seen = undefined) => {
     if (!MOVES.includes(name)) {
       return other(name, body);
     }
     fill(said);
     const last = {...tapOf(name, made(body), holdFor(name)), seen};
-    const taps = [...skipped.filter(step => step !== name).map(step => ({...tapOf(step, {}), at: last.at, heldUntil: last.heldUntil})), last];
+    const taps = [...skipped.filter(({step}) => step !== name).map(each => ({...tapOf(each.step, each.body), at: last.at, heldUntil: last.heldUntil})), last];
     try {
       for (const tap of taps) {
         await press(first, tap === taps[0] ? tap : {...tap, isContinuation: true});
@@ -145,6 +152,6 @@ export function undoable(first, other, said, leaving, changed) {
     }
   };
   /** @type {(order: Api<'Order'>) => Command} For "ready" and "collect": also sends the steps that the cook has skipped. */
-  const finishing = order => after(STEPS_LEFT[order.status] ?? []);
+  const finishing = order => after((STEPS_LEFT[order.status] ?? []).map(step => ({step, body: step === 'ready' ? readyRequest(order) : {}})));
   return {element, command: after([]), finishing, expected};
 }

@@ -12,7 +12,7 @@ import {region, t} from '../shared/i18n.js';
 import {tax} from '../shared/tax-name.js';
 import {changesOf} from './amendments.js';
 import {dealPrefix, dueAt, elsewhereText, isInHouse, lateText, linesLeft, mayBeAllergic, notesElsewhere, serviceOf, takenOff} from './cards.js';
-import {kitchenDish, kitchenText} from './kitchen-lines.js';
+import {countPrefix, kitchenDish, kitchenText, perMeal} from './kitchen-lines.js';
 
 /**
  * @typedef {import('../shared/stations.js').StationOrder} Order
@@ -126,16 +126,17 @@ function dish(order, line, quantity, isStruck) {
     ...row(menuName, 'small', {indent: 1}),
     ...row(!isStruck && line.isDone && order.status === 'PREPARING' && t('Done already: do not cook it'), 'boxed', {indent: 1}),
     ...row(line.isShared && (order.events.length === 0 ? t('Shared, but not sent yet: tell the other stations') : t('Shared: other stations have it too')), 'boxed', {indent: 1}),
-    ...choiceRows(choices, 'bold', 'normal'),
+    ...choiceRows(choices, quantity, 'bold', 'normal'),
     ...row(line.note, 'boxed', {indent: 1}),
     ...row(mayBeAllergic(order) && dealPrefix(line) + lineFacts(/** @type {any} */ (line)).textContent, 'small', {indent: 1}),
   ];
 }
 
-/** @type {(choices: import('./kitchen-lines.js').KitchenChoice[], keyStyle: Row['style'], style: Row['style']) => Row[]} */
-const choiceRows = (choices, keyStyle, style) => choices.flatMap(({text, isKey, count, number, adultsOnly, own}) => [
-  ...row(withAge(count ? `${count} × ${text}` : text, adultsOnly), isKey ? keyStyle : style, {indent: 1, right: numberMark(number)}),
-  ...own.flatMap(each => row(each, style, {indent: 2})),
+/** @type {(choices: import('./kitchen-lines.js').KitchenChoice[], quantity: number, keyStyle: Row['style'], style: Row['style']) => Row[]} */
+const choiceRows = (choices, quantity, keyStyle, style) => choices.flatMap(choice => [
+  ...row([countPrefix(choice, quantity) + withAge(choice.text, choice.adultsOnly), perMeal(choice, quantity)].filter(Boolean).join(' '),
+    choice.isKey ? keyStyle : style, {indent: 1, right: numberMark(choice.number)}),
+  ...choice.own.flatMap(each => row(each, style, {indent: 2})),
 ]);
 
 /** @type {(order: Order) => boolean} Couriers read the bag, so it has the kitchen's notes only if nobody else carries it, or for an allergy. */
@@ -174,7 +175,7 @@ function prices(order, below) {
   return [
     ...linesLeft(order).flatMap((/** @type {Line} */ line, /** @type {number} */ index) => [
       ...row(dishName(line), 'normal', {quantity: line.quantity, right: money(line.linePence), hasRule: index === 0}),
-      ...choiceRows(kitchenDish({...line, kitchen: undefined}).choices, 'small', 'small'), ...below(line)]),
+      ...choiceRows(kitchenDish({...line, kitchen: undefined}).choices, line.quantity, 'small', 'small'), ...below(line)]),
     ...order.addedTax ? row(t('Subtotal'), 'small', {right: money(order.subtotalPence), hasRule: true}) : [],
     ...chargeRows(order).flatMap(amount),
     ...row(t('Total'), 'bold', {right: money(order.totalPence), hasRule: true}),

@@ -39,8 +39,9 @@ export function park(restaurantId) {
   if (order.length === 0) {
     return t('Add a dish first.');
   }
-  if (whyNotParked(restaurantId)) {
-    return whyNotParked(restaurantId);
+  const refusal = whyNotParked(restaurantId);
+  if (refusal) {
+    return refusal;
   }
   write('caller-parked', [...parked(), ...order]);
   forgetOrder();

@@ -2,7 +2,7 @@
 // Decides which tickets a device has to print. It compares each order with what is on paper already, so it does not matter how often,
 // or in how many tabs, it sees an order. These functions are pure.
 
-import {dishesOf, lineNames} from '../shared/dish-steps.js';
+import {dishesOf, isInKitchen, lineNames} from '../shared/dish-steps.js';
 import {atStation, hasDishes, dishStationsOf, withDishStations} from '../shared/stations.js';
 
 /**
@@ -47,7 +47,6 @@ import {atStation, hasDishes, dishStationsOf, withDishStations} from '../shared/
 
 /** @type {Kind[]} */
 const KINDS = ['receipt', 'kitchen', 'bag'];
-const IN_THE_KITCHEN = ['ACCEPTED', 'PREPARING', 'READY'];
 /** A new address or price is no reason for a ticket at every station. */
 const NEWS_FOR_COOKS = ['TIME', 'SERVICE'];
 const CALLED_OFF = ['CANCELLED', 'REJECTED', 'EXPIRED'];
@@ -99,26 +98,25 @@ export const differs = (printed, order) => headOf(printed) !== headOf(factsOf(or
 const isNews = (printed, order) => differs(printed, order) && (printed.quantities.some(Boolean) || hasDishes(order));
 
 /** @type {(printed: Facts, order: Order) => boolean} Once the food has left, only a cancellation is news. */
-const needsAnother = (printed, order) => isNews(printed, order) && (IN_THE_KITCHEN.includes(order.status) || (CALLED_OFF.includes(order.status) && !printed.isCalledOff));
+const needsAnother = (printed, order) => isNews(printed, order) && (isInKitchen(order) || (CALLED_OFF.includes(order.status) && !printed.isCalledOff));
 
 /** @type {(ticket: Ticket) => boolean} Whether it lists only what has changed, so that nobody cooks the rest twice. */
 export const isAboutChanges = ({kind, order, before, isWhole}) => kind === 'kitchen' && before !== undefined && !isWhole && !before.isCalledOff && !factsOf(order).isCalledOff
   && before.mentionsAllergy === Boolean(order.mentionsAllergy) && before.allergyLength === order.allergy?.length && differs(before, order);
 
+/** @type {(order: StationOrder, before: Facts) => {line: StationOrder['lines'][number], place: number}[]} Each line with its place on the earlier ticket. */
+const withEarlierPlaces = (order, before) => namesOf(order).map((name, index) => ({line: order.lines[index], place: before.names?.indexOf(name) ?? index}));
+
 /** @type {(order: StationOrder, before: Facts) => {line: StationOrder['lines'][number], count: number}[]} The count is negative for what is to be left out. */
-export const changedLines = (order, before) => namesOf(order).map((name, index) => {
-  const line = order.lines[index];
-  return {line, count: line.quantity - (before.quantities[before.names?.indexOf(name) ?? index] ?? 0)};
-}).filter(({count}) => count !== 0);
+export const changedLines = (order, before) => withEarlierPlaces(order, before)
+  .map(({line, place}) => ({line, count: line.quantity - (before.quantities[place] ?? 0)})).filter(({count}) => count !== 0);
 
 /** @type {(order: StationOrder, before: Facts) => StationOrder['lines']} Those of the earlier ticket that have to be cooked again. */
-export const linesSentBack = (order, before) => namesOf(order).flatMap((name, index) => {
-  const line = order.lines[index];
-  return !line.isDone && (line.timesSentBack ?? 0) > (before.timesSentBack?.[before.names?.indexOf(name) ?? index] ?? Infinity) ? [line] : [];
-});
+export const linesSentBack = (order, before) => withEarlierPlaces(order, before)
+  .filter(({line, place}) => !line.isDone && (line.timesSentBack ?? 0) > (before.timesSentBack?.[place] ?? Infinity)).map(({line}) => line);
 
 /** @type {(order: Order) => boolean} A late order can arrive ahead of the hand-over or void that has finished it (T7). */
-const isWork = order => IN_THE_KITCHEN.includes(order.status) && !order.takenOffline?.finished;
+const isWork = order => isInKitchen(order) && !order.takenOffline?.finished;
 
 /** @type {(entry: Entry, jobs: Entry['jobs'], order?: Order) => Entry} */
 const having = (entry, jobs, order = entry.order) => ({...entry, jobs, order: KINDS.some(kind => jobs[kind]) ? order : undefined});
@@ -135,7 +133,7 @@ function updated(entry, order, dishStations, now) {
   if (entry && entry.version > order.events.length) {
     return entry;
   }
-  const isOpen = order.status === 'PLACED' || IN_THE_KITCHEN.includes(order.status);
+  const isOpen = order.status === 'PLACED' || isInKitchen(order);
   const known = {printed: {}, jobs: {}, ...entry, id: order.id, version: order.events.length, seenAt: now, isOpen, dishStations};
   return having(known, hasEmptyJob(known, order) ? {...known.jobs, kitchen: undefined} : known.jobs, order);
 }

@@ -18,7 +18,9 @@
 
 const STARTED = 1;
 const DONE = 2;
-const IN_THE_KITCHEN = ['ACCEPTED', 'PREPARING', 'READY'];
+
+/** @type {(order: Pick<Order, 'status'>) => boolean} From its acceptance until the food leaves. */
+export const isInKitchen = ({status}) => ['ACCEPTED', 'PREPARING', 'READY'].includes(status);
 
 /** @type {(step: number) => boolean} */
 export const isDone = step => step >= DONE && step % 2 === 0;
@@ -78,7 +80,7 @@ export const toReopen = dishes => raised(dishes, step => (isDone(step) ? step + 
 
 /** @type {(order: Order, marks: Steps) => Order} The order once the server has these marks. Only the server makes it ready. */
 export function withSteps(order, marks) {
-  if (!IN_THE_KITCHEN.includes(order.status)) {
+  if (!isInKitchen(order)) {
     return order;
   }
   const dishes = dishesOf(order);

@@ -157,6 +157,21 @@ class EditorsTest {
   }
 
   @Test
+  void the_allergens_that_two_people_add_are_both_kept() {
+    String id = addDish("Noci");
+    Editor editor = dishEditor("?dish=" + id);
+    open(second, editor);
+    shop.at("PUT", "/menu/items/" + id, "{'allergens':['gluten','milk']}");
+
+    second.click("#dish > .allergens input[value=celery]", "#save-dish");
+
+    awaitSaved(second, editor);
+    assertThat(shop.at("GET", "/menu/items/" + id, "").path("allergens"))
+        .extracting(JsonNode::asText)
+        .containsExactlyInAnyOrder("celery", "gluten", "milk");
+  }
+
+  @Test
   void a_tax_rate_that_two_people_change_is_a_question_and_their_other_rates_are_kept() {
     Editor editor = new Editor("", "vat", "/kitchen#/vat/{shop}", List.of());
     String rate = "[data-dish='" + dish + "']";

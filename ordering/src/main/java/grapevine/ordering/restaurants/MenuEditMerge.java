@@ -1,6 +1,5 @@
 package grapevine.ordering.restaurants;
 
-import grapevine.ordering.Bounds;
 import grapevine.ordering.migration.MadeUpClaims;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Merges the edits of one dish or option group, which may not have seen each other. Each field has
- * the value of the newest edit that changed it. Diets and allergens are merged word by word, also
- * those of choices. Edits that were made one after the other merge to the last of them. A whole
- * menu counts as an edit too; see {@link SavedMenus}.
+ * the value of the newest edit that changed it. Diets and allergens are merged by {@link
+ * WordMerge}, also those of choices. Edits that were made one after the other merge to the last of
+ * them. A whole menu counts as an edit too; see {@link SavedMenus}.
  */
 @NullMarked
 final class MenuEditMerge {
@@ -29,10 +28,11 @@ final class MenuEditMerge {
 
   /**
    * @param before null if the edit does not say what it has seen, and so replaces everything
-   * @param kept has the values of the changed fields, but not of diets and allergens. It differs
-   *     from {@code after} for a whole menu that a later one has replaced
+   * @param winner usually the same as {@code after}. If the edit is a whole menu that a later one
+   *     has replaced, it is what that later menu says. Of such an edit, only the allergens that it
+   *     adds and the diets that it removes still count
    */
-  record Edit<T>(@Nullable T before, T after, T kept) {
+  record Edit<T>(@Nullable T before, T after, T winner) {
     Edit(@Nullable T before, T after) {
       this(before, after, after);
     }
@@ -44,15 +44,16 @@ final class MenuEditMerge {
   static DishDetails dish(List<Edit<DishDetails>> edits) {
     History<DishDetails> history = History.of(edits);
     List<Menu.Option> options = history.last(DishDetails::options);
+    List<String> allergens = history.allergens(it -> it.statesAllergens() ? it.allergens() : null);
     return new DishDetails(
         history.last(DishDetails::category),
         history.last(DishDetails::name),
         history.last(DishDetails::pricePence),
-        history.words(DishDetails::diet),
-        history.words(DishDetails::allergens),
+        history.diets(DishDetails::diet),
+        Objects.requireNonNullElse(allergens, List.of()),
         history.last(DishDetails::onMenu),
         history.last(DishDetails::description),
-        history.last(DishDetails::allergensStated),
+        allergens != null,
         options == null
             ? null
             : options.stream()
@@ -77,7 +78,7 @@ final class MenuEditMerge {
               new History<>(
                   choice, new History<>(option, changes).part(it -> choiceOf(it, choice)));
           return choice.withClaims(
-              history.words(MenuChoice::diet), history.words(MenuChoice::allergens));
+              history.diets(MenuChoice::diet), history.allergens(MenuChoice::allergens));
         });
   }
 
@@ -115,20 +116,31 @@ final class MenuEditMerge {
       for (Edit<T> edit : changes) {
         if (edit.before == null
             || !Objects.equals(field.apply(edit.before), field.apply(edit.after))) {
-          value = field.apply(edit.kept);
+          value = field.apply(edit.winner);
         }
       }
       return value;
     }
 
-    /** Null if nothing is stated. */
-    @Nullable List<String> words(Function<T, @Nullable List<String>> field) {
-      List<String> words = field.apply(start);
-      for (Edit<T> edit : changes) {
-        List<String> after = field.apply(edit.after);
-        words = edit.before == null ? after : changed(words, field.apply(edit.before), after);
-      }
-      return words;
+    @Nullable List<String> diets(Function<T, @Nullable List<String>> field) {
+      return WordMerge.diets(field.apply(start), changesOf(field));
+    }
+
+    @Nullable List<String> allergens(Function<T, @Nullable List<String>> field) {
+      return WordMerge.allergens(field.apply(start), changesOf(field));
+    }
+
+    private List<WordMerge.Change> changesOf(Function<T, @Nullable List<String>> field) {
+      return changes.stream()
+          .map(
+              edit ->
+                  new WordMerge.Change(
+                      edit.before == null,
+                      edit.before == null ? null : field.apply(edit.before),
+                      field.apply(edit.after),
+                      field.apply(edit.winner)))
+          .filter(change -> change.replaces() || !Objects.equals(change.before(), change.after()))
+          .toList();
     }
 
     /** The edits that change or add a part, such as one choice. */
@@ -138,27 +150,11 @@ final class MenuEditMerge {
         P before = edit.before == null ? null : find.apply(edit.before).orElse(null);
         find.apply(edit.after)
             .filter(after -> !after.equals(before))
-            .ifPresent(after -> parts.add(new Edit<>(before, after)));
+            .ifPresent(
+                after ->
+                    parts.add(new Edit<>(before, after, find.apply(edit.winner).orElse(after))));
       }
       return parts;
     }
-  }
-
-  /** Adds the words that an edit has added, and removes those that it has removed. */
-  private static @Nullable List<String> changed(
-      @Nullable List<String> words, @Nullable List<String> before, @Nullable List<String> after) {
-    if (Objects.equals(before, after)) {
-      return words;
-    }
-    List<String> now = Objects.requireNonNullElse(words, List.of());
-    List<String> seen = Objects.requireNonNullElse(before, List.of());
-    List<String> wanted = Objects.requireNonNullElse(after, List.of());
-    List<String> merged =
-        Stream.concat(
-                wanted.stream().filter(word -> now.contains(word) || !seen.contains(word)),
-                now.stream().filter(word -> !seen.contains(word) && !wanted.contains(word)))
-            .limit(Bounds.DISH_WORDS)
-            .toList();
-    return merged.isEmpty() && after == null ? null : merged;
   }
 }

@@ -26,12 +26,14 @@ final class SavedMenus {
   private static final int MERGED_MAX = 4;
 
   /**
+   * @param endsMerge whether older edits no longer count: the menu does not say what it has
+   *     changed, or is too old to be merged
    * @param dishes only those that the menu changes, by id
    * @param groups the same
    */
   private record Saved(
       ValueWithRow<SetMenu> row,
-      boolean replacesAll,
+      boolean endsMerge,
       Map<String, Edit<DishDetails>> dishes,
       Map<String, Edit<Menu.Option>> groups) {}
 
@@ -101,8 +103,8 @@ final class SavedMenus {
   }
 
   /**
-   * Puts the menus' changes between the edits. The list ends before anything that the newest menu
-   * has replaced and that does not say what it has seen.
+   * Puts the menus' changes between the edits, the newest first. An edit without a {@code before}
+   * cannot be merged. If it is older than the newest menu, the list ends before it.
    */
   private <T> List<Edit<T>> interleaved(
       T inMenu, List<ValueWithRow<Edit<T>>> edits, Function<Saved, @Nullable Edit<T>> changeIn) {
@@ -118,7 +120,7 @@ final class SavedMenus {
         }
         all.add(edits.get(next).value());
       }
-      if (menu == null || menu.replacesAll) {
+      if (menu == null || menu.endsMerge) {
         return all;
       }
       Edit<T> change = changeIn.apply(menu);

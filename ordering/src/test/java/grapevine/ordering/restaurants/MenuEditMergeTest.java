@@ -41,6 +41,39 @@ class MenuEditMergeTest {
   }
 
   @Test
+  void a_menu_that_has_lost_takes_no_allergen_from_the_winners_recipe_and_gives_it_no_diet() {
+    List<Menu.Option> dips = List.of(dip(0, List.of("eggs")));
+    DishDetails old = dish(500, List.of("nuts"), false, dips);
+    DishDetails newRecipe =
+        new DishDetails(
+            "Mains",
+            "Vegan pie",
+            500,
+            List.of("vegan"),
+            List.of(),
+            true,
+            null,
+            true,
+            List.of(dip(0, List.of())));
+
+    assertThat(MenuEditMerge.dish(List.of(new Edit<>(old, old), new Edit<>(old, newRecipe, old))))
+        .isEqualTo(old);
+  }
+
+  @Test
+  void a_withdrawn_statement_does_not_shorten_the_allergens_that_another_edit_states() {
+    DishDetails milk = dish(500, List.of("milk"), false, List.of(dip(0, List.of("milk"))));
+    List<String> both = List.of("milk", "eggs");
+    Edit<DishDetails> added = new Edit<>(milk, dish(500, both, false, List.of(dip(0, both))));
+    Edit<DishDetails> withdrawn = new Edit<>(milk, with(dip(0, null)));
+
+    assertThat(MenuEditMerge.dish(List.of(added, withdrawn))).isEqualTo(added.after());
+    assertThat(MenuEditMerge.dish(List.of(withdrawn, added))).isEqualTo(added.after());
+    Edit<DishDetails> again = new Edit<>(added.after(), withdrawn.after());
+    assertThat(MenuEditMerge.dish(List.of(again, withdrawn, added))).isEqualTo(again.after());
+  }
+
+  @Test
   void an_edit_that_does_not_say_what_it_has_seen_replaces_everything() {
     assertThat(
             MenuEditMerge.dish(

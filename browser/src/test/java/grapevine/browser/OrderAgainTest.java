@@ -159,6 +159,33 @@ class OrderAgainTest {
   }
 
   @Test
+  void a_repeat_names_an_allergen_that_a_chosen_extra_has_gained() {
+    Workers.account(home, "Dan", "CUSTOMER");
+    String noodles = dishes() + "/" + addDish("Noodles", 2000);
+    String options =
+        """
+        {"options":[{"id":"sauce","name":"Sauce","min":0,"max":1,
+         "choices":[{"id":"satay","name":"Satay","pricePence":0,"allergens":[%s]}]}]}
+        """;
+    String id = Customer.send("PUT", noodles, options.formatted(""), owner()).path("id").asText();
+    String order =
+        """
+        {"restaurantId":"%s","service":"COLLECTION",
+         "lines":[{"itemId":"%s","quantity":1,"choices":["satay"]}]}
+        """
+            .formatted(Customer.RESTAURANT, id);
+    String[] dan = Workers.session(home, "Dan");
+    String first = Customer.post(home + "/v1/orders", order, dan).path("id").asText();
+    Customer.send("PUT", noodles, options.formatted("\"peanuts\""), owner());
+    logIn("Dan");
+    browser.visit(home + "/#/order/" + first);
+
+    browser.click("#reorder");
+
+    browser.awaitText("#differences", "Noodles has other allergens now. Contains peanuts.");
+  }
+
+  @Test
   void
       a_gate_code_stays_with_its_address_and_a_repeat_asks_first_and_names_a_lost_choice_and_a_rise() {
     Workers.account(home, "Cat", "CUSTOMER");

@@ -135,6 +135,15 @@ export function chosenOf(menu, dish, ids, prefix = '') {
     .flatMap(choice => ids.flatMap((id, index) => id === prefix + idOf(choice) ? [portion(choice, index)] : []));
 }
 
+/** @type {(choices: any[]) => any[]} With the own choices of a meal deal's parts. */
+export const withOwn = choices => choices.flatMap(choice => [choice, ...choice.own ?? []]);
+
+/** @type {(choices: any[]) => any[]} Also with those parts, and with the pizzas of halves. */
+export const withParts = choices => withOwn(choices).flatMap(choice => [choice, choice.pizza, choice.part]).filter(Boolean);
+
+/** @type {(dish: any, chosen: any[]) => string[]} Those that the menu states. Only the server knows whether there can be others. */
+export const allergensWith = (dish, chosen) => [...new Set([dish, ...withParts(chosen)].flatMap(each => each.allergens ?? []))].sort();
+
 /** Such as "2 × Ham (left half)". */
 export function sidedName(name, count, side) {
   const choice = count > 1 ? `${count} × ${name}` : name;

@@ -65,7 +65,7 @@ export async function reorder(orderId, said, leaving) {
     if (lines.length === 0) {
       throw new Error(t('{{restaurant}} no longer has any of these dishes.', {restaurant: restaurant.name}));
     }
-    const {gone, sentences} = differencesOf(order, today, lines, dishes);
+    const {gone, sentences} = differencesOf(order, today, lines, dishes, menu);
     keep({restaurantId: restaurant.id, restaurantName: restaurant.name, services: restaurant.services, etaMinutes: restaurant.etaMinutes,
       demo: menu.demo, lines, isAgain: true,
       before: {differences: sentences, repriced: newPricesOf(order, today, lines), deliveryFeePence: order.service === 'DELIVERY' ? order.deliveryFeePence : null}});

@@ -49,6 +49,10 @@ export const numbered = ({name, number}) => number ? `${name} #${number}` : name
 /** @type {(line: Line) => string} A line without its quantity, for use in a sentence. */
 export function kitchenText(line) {
   const dish = kitchenDish(line);
-  const choices = dish.choices.map(({text, count, number, own}) => [`${count ? `${count} × ` : ''}${numbered({name: text, number})}`, ...own].join(' + '));
+  const choices = dish.choices.map(choice => {
+    const name = numbered({name: choice.text, number: choice.number});
+    const each = perMeal(choice, line.quantity);
+    return [each ? `${name} ${each}` : countPrefix(choice, 1) + name, ...choice.own].join(' + ');
+  });
   return `${numbered(dish)}${dish.menuName ? ` · ${dish.menuName}` : ''}${choices.length > 0 ? ` (${choices.join(', ')})` : ''}`;
 }

@@ -1,6 +1,7 @@
 // @ts-check
 // Says how a repeated order differs from the earlier one, for the customer and for staff on the telephone.
 
+import {allergensWith, chosenOf} from '../dishes/dish-terms.js';
 import {factsText} from '../shared/dish-facts.js';
 import {dishName, money} from '../shared/format.js';
 import {t} from '../shared/i18n.js';
@@ -13,9 +14,11 @@ import {linePence} from './basket.js';
  * @param {Api<'Basket'>} basket as the server repeats it
  * @param {{name: string, choices: string[]}[]} lines the basket's lines that the page's own menu has, which can be newer
  * @param {Map<string, any>} dishes of that menu, by their ids
+ * @param {Api<'Menu'>} menu
  */
-export function differencesOf(order, {request, missing, renamed = []}, lines, dishes) {
+export function differencesOf(order, {request, missing, renamed = []}, lines, dishes, menu) {
   const asked = (request.lines ?? []).filter(line => dishes.has(line.itemId));
+  const earlier = order.lines.filter(old => asked.some(line => line.itemId === old.itemId));
   const gone = [...order.lines.filter(line => !dishes.has(line.itemId)), ...missing.filter(each => !each.choice)];
   const sentences = [
     ...missing
@@ -24,10 +27,12 @@ export function differencesOf(order, {request, missing, renamed = []}, lines, di
     ...renamed.map(({dish, before, now}) =>
       dish ? t('{{dish}}: “{{before}}” is now “{{now}}”.', {dish, before, now}) : t('“{{before}}” is now “{{now}}”.', {before, now}),
     ),
-    ...order.lines.flatMap(({itemId, name, allergens, knownAllergens}) => {
-      const before = allergens ?? knownAllergens?.contains;
-      const now = dishes.get(itemId)?.allergens ?? [];
-      const hasMore = before && now.some((/** @type {string} */ word) => !before.includes(word));
+    ...asked.flatMap(({itemId, choices = []}, index) => {
+      const {name, allergens, knownAllergens} = earlier[index];
+      const before = allergens ?? knownAllergens?.contains ?? [];
+      const dish = dishes.get(itemId);
+      const now = allergensWith(dish, chosenOf(menu, dish, choices));
+      const hasMore = now.some(word => !before.includes(word));
       return hasMore ? t('{{dish}} has other allergens now. {{facts}}.', {dish: name, facts: factsText(null, now)}) : [];
     }),
     ...lines

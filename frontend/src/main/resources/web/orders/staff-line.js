@@ -2,7 +2,7 @@
 // Describes a basket's line as a quote would, so that the board and the ticket read the same without a connection. SelectionLabels.java
 // and ChosenParts.java do this on the server, and CounterPricesTest compares the two.
 
-import {chosenOf, entryOf, optionFor, sidedName, variantIn} from '../dishes/dish-terms.js';
+import {allergensWith, chosenOf, entryOf, optionFor, sidedName, variantIn, withOwn, withParts} from '../dishes/dish-terms.js';
 import {allergensOf} from '../shared/dish-facts.js';
 import {partLabel} from '../shared/format.js';
 
@@ -24,7 +24,7 @@ export function described(line, menu, names) {
   const chosen = chosenOf(menu, dish, line.choices);
   const all = [dish, ...withParts(chosen)];
   // Only the server knows what choices do to a dish's allergens and diets.
-  const known = line.choices.length === 0 ? {allergens: allergensOf(dish), diet: dish.diet} : {someAllergens: [...new Set(all.flatMap(each => each.allergens ?? []))].sort()};
+  const known = line.choices.length === 0 ? {allergens: allergensOf(dish), diet: dish.diet} : {someAllergens: allergensWith(dish, chosen)};
   const facts = {adultsOnly: all.some(each => each.rules?.adultsOnly) || undefined, ...known};
   const worded = wordsFor(dish, chosen, names);
   const parts = worded.flatMap(({part}) => part ?? []);
@@ -35,12 +35,6 @@ export function described(line, menu, names) {
   return isWhole ? {...line, ...facts, choiceNames: worded.map(({label}) => label), variant: variantIn(dish, chosen)?.name, parts: parts.map(part => part.quoted), kitchen}
     : {...line, ...facts, kitchen: orNone({number: dish.number, name: names(dish.id)})};
 }
-
-/** @type {(choices: any[]) => any[]} With the own choices of a meal deal's parts. */
-const withOwn = choices => choices.flatMap(choice => [choice, ...choice.own ?? []]);
-
-/** @type {(choices: any[]) => any[]} Also with those parts, and with the pizzas of halves. */
-const withParts = choices => withOwn(choices).flatMap(choice => [choice, choice.pizza, choice.part]).filter(Boolean);
 
 /** @type {(words: object) => object | undefined} */
 const orNone = words => Object.values(words).some(Boolean) ? words : undefined;

@@ -53,7 +53,7 @@ export function regularOf(restaurant, form, menu, leaving) {
       const dishes = new Map(menu().categories.flatMap(category => category.items).map(dish => [dish.id, dish]));
       const lines = (basket.request.lines ?? []).filter(line => dishes.has(line.itemId)).map(line => lineAgain({choices: [], note: undefined, ...line}, dishes, menu()));
       lines.forEach(line => add(restaurant, line));
-      const {gone, sentences} = differencesOf(order, basket, lines, dishes);
+      const {gone, sentences} = differencesOf(order, basket, lines, dishes, menu());
       const all = gone.length > 0 ? [t('No longer on the menu: {{dishes}}', {dishes: gone.join(', ')}), ...sentences] : sentences;
       fill(element, all.length > 0 && notice('warn', all.map(text => h('p', {}, text))));
     };

@@ -1,6 +1,7 @@
 package grapevine.ordering.takings;
 
 import grapevine.ordering.BusinessDay;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +19,16 @@ final class DriverDebts {
   /** What each driver has handed in beyond all known debts. */
   private final Map<String, Long> surplus = new HashMap<>();
 
+  private final String firstDay;
+  private final String lastDay;
+  private boolean dependsOnEarlierDays;
+
+  /** For the debts of these days, which are both included. */
+  DriverDebts(LocalDate first, LocalDate last) {
+    firstDay = first.toString();
+    lastDay = last.toString();
+  }
+
   /**
    * Add the oldest day first.
    *
@@ -32,6 +43,7 @@ final class DriverDebts {
       }
       // A driver can owe more than the day's cash only if an earlier hand-in was taken back.
       long takenBack = Math.max(0, driver.owesPence() - collectedBy(id, takings));
+      dependsOnEarlierDays |= takenBack > 0;
       long ofSurplus = Math.min(takenBack, surplus.getOrDefault(id, 0L));
       surplus.merge(id, -ofSurplus, Long::sum);
       debts.add(
@@ -42,11 +54,20 @@ final class DriverDebts {
               driver.owesPence() - ofSurplus,
               driver.notStatedPence()));
     }
+    debts.removeIf(debt -> debt.owesPence() == 0 && debt.notStatedPence() == 0);
   }
 
   /** The oldest first, without names. */
   List<LedgerQuery.CashOwed> open() {
-    return debts.stream().filter(debt -> debt.owesPence() + debt.notStatedPence() > 0).toList();
+    return debts.stream()
+        .filter(debt -> debt.owesPence() + debt.notStatedPence() > 0)
+        .filter(debt -> debt.day().compareTo(firstDay) >= 0 && debt.day().compareTo(lastDay) <= 0)
+        .toList();
+  }
+
+  /** Whether cash has moved between days, so that days before those added can change the debts. */
+  boolean dependsOnEarlierDays() {
+    return dependsOnEarlierDays;
   }
 
   /** Returns what is left of the amount. Known cash is settled before money of unstated method. */
@@ -59,6 +80,7 @@ final class DriverDebts {
           long paid = Math.min(left, isCash ? debt.owesPence() : debt.notStatedPence());
           each.set(isCash ? debt.less(paid, 0) : debt.less(0, paid));
           left -= paid;
+          dependsOnEarlierDays |= paid > 0;
         }
       }
     }

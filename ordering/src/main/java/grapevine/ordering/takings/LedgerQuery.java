@@ -174,11 +174,10 @@ public sealed interface LedgerQuery<A extends Answer> extends Query<A> {
   }
 
   /**
-   * The cash that drivers have not handed in, from the last {@link GetTakings#DAYS_MAX} days. A
-   * courier gets only their own.
+   * The cash that drivers have not handed in, from {@link GetTakings#DAYS_MAX} days. A courier gets
+   * only their own.
    *
-   * @param from a day that must be included, however old it is. Then up to 62 days are read, so
-   *     that a month's debts meet the next month's hand-ins. Else null, and not written
+   * @param from the first of these days; null, and then not written, if they end today
    */
   record GetCashOwed(
       String restaurantId,

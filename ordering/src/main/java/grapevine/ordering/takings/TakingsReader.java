@@ -29,6 +29,9 @@ public record TakingsReader(
       Comparator.comparingLong(CursorCodec.LedgerPosition::atMillis)
           .thenComparing(CursorCodec.LedgerPosition::entryId);
 
+  /** A year, which {@link TakingsPrefetch} has usually read already. */
+  private static final int EARLIER_DEBTS_DAYS = 366;
+
   /** Reads each report in one step. */
   public TakingsReader(
       CommittedState committed, OrderReader orders, FactReader facts, TakingsCache memory) {
@@ -135,17 +138,12 @@ public record TakingsReader(
     if (!seesAll && !get.viewer().is(Role.COURIER)) {
       return Permission.MANAGE.refusalFor(get.viewer(), get.restaurantId());
     }
-    DriverDebts debts = new DriverDebts();
     BusinessDay today = BusinessDay.at(get.atMillis(), facts.region().zone());
-    BusinessDay first = today.plus(1 - GetTakings.DAYS_MAX);
-    if (get.from() != null && day(get.from()).date().isBefore(first.date())) {
-      first = day(get.from());
-    }
-    for (int i = 0;
-        i < 2 * GetTakings.DAYS_MAX && !first.plus(i).date().isAfter(today.date());
-        i++) {
-      BusinessDay day = first.plus(i);
-      debts.add(day, ofDay(get.restaurantId(), day, get.atMillis()));
+    BusinessDay first = get.from() == null ? today.plus(1 - GetTakings.DAYS_MAX) : day(get.from());
+    DriverDebts debts = debts(get, first, first, today);
+    // Most cash is handed in on its own day, and then earlier days change nothing.
+    if (debts.dependsOnEarlierDays()) {
+      debts = debts(get, first.plus(-EARLIER_DEBTS_DAYS), first, today);
     }
     List<LedgerQuery.CashOwed> shown = new ArrayList<>();
     for (LedgerQuery.CashOwed debt : debts.open()) {
@@ -154,6 +152,20 @@ public record TakingsReader(
       }
     }
     return new LedgerQuery.FoundCashOwed(shown);
+  }
+
+  /** Reads on past the 31 days from the first while one of them has a debt to pay off. */
+  private DriverDebts debts(
+      LedgerQuery.GetCashOwed get, BusinessDay start, BusinessDay first, BusinessDay today)
+      throws CommittedState.Outdated {
+    LocalDate last = first.date().plusDays(GetTakings.DAYS_MAX - 1);
+    DriverDebts debts = new DriverDebts(first.date(), last);
+    for (BusinessDay day = start;
+        !day.date().isAfter(today.date()) && !(day.date().isAfter(last) && debts.open().isEmpty());
+        day = day.plus(1)) {
+      debts.add(day, ofDay(get.restaurantId(), day, get.atMillis()));
+    }
+    return debts;
   }
 
   public Answer answer(LedgerQuery.ListOrderShares list) throws CommittedState.Outdated {

@@ -162,6 +162,35 @@ class StatementApiTest {
   }
 
   @Test
+  void a_hand_in_for_last_month_does_not_settle_this_month_when_both_are_long_over() {
+    long totalPence = deliver("cat").path("totalPence").asLong();
+    goTo("2027-02-02T18:00");
+    deliver("cat");
+    goTo("2027-03-03T18:00");
+    String handIn = "{'driverId':'cat','pence':%d}".formatted(totalPence);
+    done(oak.owner().post(oak.path() + "/hand-ins", handIn));
+
+    assertThat(done(oak.owner().get(oak.path() + "/cash-owed")).findValuesAsText("day"))
+        .containsExactly("2027-02-02");
+    goTo("2027-06-01T18:00");
+    assertThat(row("cat").path("cashPence").asLong(-1)).isZero();
+    JsonNode february = done(operator().get("/v1/statements/2027-02"));
+    assertThat(february.at("/couriers/0/cashPence").asLong()).isEqualTo(totalPence);
+  }
+
+  @Test
+  void a_hand_in_settles_a_month_however_late_it_comes() {
+    long totalPence = deliver("cat").path("totalPence").asLong();
+    goTo("2028-06-03T18:00");
+    long laterPence = deliver("cat").path("totalPence").asLong();
+
+    String handIn = "{'driverId':'cat','pence':%d}".formatted(laterPence + 1000);
+    done(oak.owner().post(oak.path() + "/hand-ins", handIn));
+
+    assertThat(row("cat").path("cashPence").asLong()).isEqualTo(totalPence - 1000);
+  }
+
+  @Test
   void a_month_says_so_if_a_sale_has_vanished_after_its_end() {
     done(setTerms("/v1", "2027-01-01", 1000));
     goTo("2027-02-01T03:50");

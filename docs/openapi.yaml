@@ -3578,7 +3578,7 @@ paths:
       x-audit: false
       description: >-
         Searches the restaurant's orders of any kind and age. While the index for searches is being built, it searches only the number's 100 newest
-        telephone orders and the restaurant's 2,000 newest orders. Only this restaurant's orders count,
+        telephone orders and the restaurant's 2,000 newest orders, and then says `incomplete` if there are more. Only this restaurant's orders count,
         and erased orders are not found. This request changes nothing; it is a POST so that the number is in no URL.
       security: [{session: []}]
       requestBody:
@@ -10936,6 +10936,7 @@ components:
         lastOrder: {$ref: '#/components/schemas/Order'}
         lastDelivery: {$ref: '#/components/schemas/Order', description: The newest order that has an address}
         basket: {$ref: '#/components/schemas/Basket', description: "The dishes of `lastOrder` on today's menu"}
+        incomplete: {const: true, description: 'Present if some orders were not searched. Ask the caller for the address and any allergy'}
     QuoteRequest:
       type: object
       additionalProperties: false

@@ -31,14 +31,15 @@ export function regularOf(restaurant, form, menu, leaving) {
     const isCurrent = () => phone === form.phone.value.trim() && !leaving.aborted;
     try {
       /** @type {Api<'Regular'>} */
-      const {lastOrder, lastDelivery, basket} = phone.replace(/\D/g, '').length < DIGITS_MIN || isOffline() ? {}
+      const {lastOrder, lastDelivery, basket, incomplete} = phone.replace(/\D/g, '').length < DIGITS_MIN ? {} : isOffline() ? {incomplete: true}
         : await ask('/v1/telephone-orders/callers', {restaurantId: restaurant.id, phone}, {signal: leaving});
       if (isCurrent()) {
         const to = lastDelivery?.deliverTo;
         form.suggest({name: lastOrder?.deliverTo?.name, line1: to?.line1, line2: to?.line2, postcode: lastDelivery?.postcode, doorNote: lastDelivery?.doorNote},
           {position: to?.unverified || (lastDelivery && addressWarning(lastDelivery)) ? undefined : to?.position, zone: lastDelivery?.zone, allergy: lastOrder?.allergy});
         lastOrder && form.suggestService(lastOrder.service);
-        fill(element, lastOrder && basket && offer(lastOrder, basket));
+        fill(element, incomplete && notice('warn', h('p', {}, t('Some earlier orders cannot be looked up just now. Ask the customer about allergies.'))),
+          lastOrder && basket && offer(lastOrder, basket));
       }
     } catch (problem) {
       isCurrent() && fill(element, complaint(problem));

@@ -43,12 +43,17 @@ record CallerApi(ClusterEndpointWrapper calls, CallerIds callers) {
     }
   }
 
-  /** All are null for an unknown number. */
+  /**
+   * All are null for an unknown number.
+   *
+   * @param incomplete true if older orders were not searched; else null
+   */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   private record Known(
       @Nullable OrderResponse lastOrder,
       @Nullable OrderResponse lastDelivery,
-      @Nullable ReorderBasket basket) {}
+      @Nullable ReorderBasket basket,
+      @Nullable Boolean incomplete) {}
 
   private CompletableFuture<Reply> find(ApiCallContext call) {
     Request request = call.body(Request.class);
@@ -74,15 +79,21 @@ record CallerApi(ClusterEndpointWrapper calls, CallerIds callers) {
 
   private static CompletableFuture<Known> known(ApiCallContext call, Matches found) {
     Optional<OrderResponse> last = found.newest(false);
+    Boolean incomplete = found.isCutShort ? true : null;
     if (last.isEmpty()) {
-      return CompletableFuture.completedFuture(new Known(null, null, null));
+      return CompletableFuture.completedFuture(new Known(null, null, null, incomplete));
     }
     String id = last.get().order().id();
     return call.ask(new OrderQuery.GetOrder(id, call.viewer()))
         .thenCompose(
             seen -> call.ask(new OrderQuery.GetBasket(id, seen.answer().customerId(), true)))
         .thenApply(
-            seen -> new Known(last.get(), found.newest(true).orElse(null), seen.answer().basket()));
+            seen ->
+                new Known(
+                    last.get(),
+                    found.newest(true).orElse(null),
+                    seen.answer().basket(),
+                    incomplete));
   }
 
   /** Collects one number's orders. A search of the restaurant's orders finds the online ones. */
@@ -92,6 +103,7 @@ record CallerApi(ClusterEndpointWrapper calls, CallerIds callers) {
     private final String caller;
     private final List<OrderResponse> orders = new ArrayList<>();
     private int searched;
+    private boolean isCutShort;
 
     Matches(ApiCallContext call, String restaurantId, String caller) {
       this.call = call;
@@ -102,7 +114,9 @@ record CallerApi(ClusterEndpointWrapper calls, CallerIds callers) {
     @Override
     public boolean take(OrderPage page, int durability) {
       searched += page.items().size();
-      return !add(page, durability) && searched < PastOrders.SEARCHED_MAX;
+      boolean needsMore = !add(page, durability) && page.nextCursor() != null;
+      isCutShort = needsMore && searched >= PastOrders.SEARCHED_MAX;
+      return needsMore && !isCutShort;
     }
 
     /** Returns whether the page has a delivery to the caller. */

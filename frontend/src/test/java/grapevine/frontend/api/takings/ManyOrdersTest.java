@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.orders.PastOrders;
 import grapevine.frontend.fake.Basket;
 import grapevine.frontend.fake.FakeCluster;
@@ -47,10 +48,24 @@ class ManyOrdersTest {
         "{\"restaurantId\":\"%s\",\"phone\":\"0191 334 2000\"}".formatted(FakeCluster.RESTAURANT);
     JsonNode known = frontEnd.post("/v1/telephone-orders/callers", caller, owner).json();
     assertThat(known.at("/lastOrder/id").asText()).isEqualTo(first);
+    assertThat(known.has("incomplete")).isFalse();
     for (String text : List.of("01913342000", "2000", OrderNumber.of(first).replace(" ", ""))) {
       JsonNode found = frontEnd.get(RESTAURANT + "/orders/search?q=" + text, owner).json();
       assertThat(found.path("items").findValuesAsText("id")).as(text).contains(first);
     }
+  }
+
+  @Test
+  void a_lookup_without_the_index_says_so_if_it_has_not_searched_all_orders() {
+    frontEnd.cluster().hasLevel(FeatureLevel.FLOOR);
+    String caller =
+        "{\"restaurantId\":\"%s\",\"phone\":\"0191 334 2999\"}".formatted(FakeCluster.RESTAURANT);
+    assertThat(frontEnd.post("/v1/telephone-orders/callers", caller, owner).json()).isEmpty();
+
+    placeOthers(PastOrders.SEARCHED_MAX);
+
+    assertThat(frontEnd.post("/v1/telephone-orders/callers", caller, owner).json())
+        .hasToString("{\"incomplete\":true}");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package grapevine.ordering.office;
 
 import grapevine.ordering.Answer;
+import grapevine.ordering.IndexKeys;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountGrants;
@@ -15,6 +16,7 @@ import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.orders.OrderQueryHandler;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.ReceiptNumbers;
+import grapevine.ordering.places.OpenDataReader;
 import grapevine.ordering.restaurants.BuiltInCatalogue;
 import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.restaurants.RestaurantProfile;
@@ -22,8 +24,10 @@ import grapevine.ordering.restaurants.RestaurantReader;
 import grapevine.ordering.restaurants.RestaurantSearchEntry;
 import grapevine.ordering.restaurants.RestaurantsWithProfile;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.RowIndex;
 import grapevine.ordering.text.SearchTerm;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
@@ -153,11 +157,24 @@ public record OfficeQueryHandler(
             seek.cursor());
   }
 
-  /** Without those that come from the map, until somebody has given them a profile. */
+  /** Without those that come from the map, until they have a profile or an order. */
   private NavigableSet<String> restaurantIds() throws CommittedState.Outdated {
     NavigableSet<String> ids = new TreeSet<>(catalogue.restaurantIds());
     ids.addAll(profiled.ids(committed));
+    ids.addAll(committed.cached("map-restaurants-with-orders", this::fromMapWithOrders));
     return ids;
+  }
+
+  /** It skips those with a profile, so that their orders do not make it read the map again. */
+  private List<String> fromMapWithOrders() throws CommittedState.Outdated {
+    Collection<String> skipped = profiled.ids(committed);
+    List<String> ids = new ArrayList<>();
+    for (String id : new OpenDataReader(committed).restaurantIds()) {
+      if (!skipped.contains(id) && committed.isAny(RowIndex.AUDIENCE, IndexKeys.ofRestaurant(id))) {
+        ids.add(id);
+      }
+    }
+    return List.copyOf(ids);
   }
 
   private static NavigableSet<String> only(String restaurantId) {

@@ -3,6 +3,7 @@ package grapevine.ordering.places;
 import grapevine.ordering.OperationKind;
 import grapevine.ordering.OperationTypes;
 import grapevine.ordering.places.OpenDataFetchUpdate.AreaLoaded;
+import grapevine.ordering.places.OpenDataFetchUpdate.AreaRequested;
 import grapevine.ordering.places.OpenDataFetchUpdate.PostcodeResolved;
 import grapevine.ordering.places.OpenDataFetchUpdate.ProviderRateLimited;
 import grapevine.ordering.places.OpenDataFetchUpdate.RatingsLoaded;
@@ -13,8 +14,12 @@ import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** Reads the stored answers of open data providers from one committed state. */
@@ -22,8 +27,34 @@ public record OpenDataReader(CommittedState committed) {
   /** The most postcodes of one area that are read, to make suggestions. */
   private static final int LISTED = 500;
 
+  private static final int PAGE_ROWS = 1_000;
+
   Optional<AreaLoaded> area(Tile tile) throws CommittedState.Outdated {
     return newest(AreaLoaded.class, tile.text(), area -> area.tile().equals(tile));
+  }
+
+  /** All that the map has ever had in a loaded area, also those that have left it since. */
+  public SortedSet<String> restaurantIds() throws CommittedState.Outdated {
+    Set<String> tiles = new HashSet<>();
+    SortedSet<String> ids = new TreeSet<>();
+    for (ListCursor after = ListCursor.START; ; ) {
+      List<OperationRow> requests =
+          committed.newest(
+              RowIndex.AUDIENCE, OpenDataKeys.WANTS, AreaRequested.KIND, after, PAGE_ROWS);
+      for (OperationRow request : requests) {
+        Optional<String> tile = request.as(AreaRequested.class).map(AreaRequested::key);
+        if (tile.isPresent() && tiles.add(tile.get())) {
+          for (OperationRow row :
+              committed.ofSubject(AreaLoaded.KIND.register(tile.get()), AreaLoaded.KIND)) {
+            row.as(AreaLoaded.class).ifPresent(area -> ids.addAll(area.restaurantIds()));
+          }
+        }
+      }
+      if (requests.size() < PAGE_ROWS) {
+        return ids;
+      }
+      after = ListCursor.at(requests.get(PAGE_ROWS - 1));
+    }
   }
 
   /** The last time when the agency was asked about a tile without the map. */

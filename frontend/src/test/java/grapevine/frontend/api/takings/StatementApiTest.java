@@ -8,8 +8,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
+import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.places.OpenDataFetchUpdate.AreaLoaded;
+import grapevine.ordering.places.OpenDataFetchUpdate.AreaRequested;
+import grapevine.ordering.places.OpenDataFetchUpdate.RestaurantFound;
+import grapevine.ordering.places.Tile;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -47,6 +52,49 @@ class StatementApiTest {
     assertThat(shares.path("couriersPence").asInt()).isEqualTo(MarketplaceShop.DELIVERY);
     assertThat(shares.at("/deliveryFees/basisPence").asInt()).isEqualTo(MarketplaceShop.DELIVERY);
     assertThat(oak.shop.get("/takings").has("marketplace")).isFalse();
+  }
+
+  @Test
+  void a_restaurant_from_the_map_is_in_the_month_once_it_has_an_order() {
+    Tile tile = Tile.at(54.767, -1.573);
+    List<String> ids = List.of("osm-node-1", "osm-node-2");
+    long now = frontEnd.nowMillis();
+    frontEnd.cluster().make(AreaRequested.now(tile, now));
+    for (String id : ids) {
+      frontEnd
+          .cluster()
+          .make(
+              new RestaurantFound(
+                  id,
+                  id,
+                  54.767,
+                  -1.573,
+                  List.of("indian"),
+                  OpeningHours.always(),
+                  null,
+                  null,
+                  null,
+                  now,
+                  null));
+    }
+    frontEnd.cluster().make(new AreaLoaded(tile, List.of("osm"), ids, now));
+    // The map has lost both since.
+    frontEnd.cluster().make(new AreaLoaded(tile, List.of("osm"), List.of(), now + 1));
+    assertThat(done(operator().get("/v1/statements/2027-01")).path("restaurants")).isEmpty();
+
+    String dish = "{'category':'Hot','name':'Dal','pricePence':900}";
+    String dal =
+        done(operator().post("/v1/restaurants/osm-node-1/menu/items", dish)).path("id").asText();
+    ObjectNode basket = oak.shop.basket(dal).put("restaurantId", "osm-node-1");
+    String order = done(oak.shop.order("ann", basket)).path("id").asText();
+    frontEnd.cluster().give("osm-node-1", "owner");
+    oak.owner().work(order, "accept", "prepare", "ready", "collect");
+
+    assertThat(
+            done(operator().get("/v1/statements/2027-01"))
+                .path("restaurants")
+                .findValuesAsText("name"))
+        .containsExactly("osm-node-1");
   }
 
   @Test

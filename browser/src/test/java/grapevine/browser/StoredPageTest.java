@@ -169,6 +169,22 @@ class StoredPageTest {
   }
 
   @Test
+  void a_copy_of_the_open_orders_is_deleted_after_31_days_without_a_connection() {
+    String nameAfterDays =
+        """
+        const days = arguments[0];
+        return Promise.all(['shared/copies.js', 'offline/board-orders.js'].map(path => $modules.load(path))).then(async ([copies, {BoardOrders}]) => {
+          copies.keepCopy('orders other', {orders: [{deliverTo: {name: 'Priya'}}], later: [], at: Date.now() - days * 86_400_000});
+          await new BoardOrders('other').useCopy();
+          return (await copies.copyOf('orders other'))?.orders[0]?.deliverTo.name ?? 'nobody';
+        });
+        """;
+
+    assertThat(browser.run(nameAfterDays, 30)).isEqualTo("Priya");
+    assertThat(browser.run(nameAfterDays, 32)).isEqualTo("nobody");
+  }
+
+  @Test
   void what_release_0_7_0_has_stored_is_read_and_expires() {
     browser.run(
         """

@@ -15,6 +15,8 @@ import {isStalled, laneOf, lanes} from './queue.js';
 /** How long an answer stands in for an order that a live stream has not brought yet. */
 const CATCH_UP_MILLIS = 5_000;
 const COPY_MILLIS = 500;
+/** As long as a ticket's order is kept. A device that never connects again must not keep its customers' details for ever. */
+const COPY_AGE_MILLIS_MAX = 31 * 86_400_000;
 
 /** @type {WeakMap<Order, {taps: string, order: Order}>} Cards are drawn again only for orders that are new objects. */
 const expectations = new WeakMap();
@@ -54,7 +56,11 @@ export class BoardOrders {
   /** A device without a copy still shows the orders that were taken on it. */
   async useCopy() {
     const copy = await copyOf(this.#name);
-    this.#lists ??= copy ?? {orders: [], later: [], at: undefined};
+    const isExpired = Date.now() - copy?.at > COPY_AGE_MILLIS_MAX;
+    if (isExpired && !this.#lists) {
+      keepCopy(this.#name, undefined);
+    }
+    this.#lists ??= (isExpired ? undefined : copy) ?? {orders: [], later: [], at: undefined};
   }
 
   /** @type {(orders: Order[] | null, later: Order[], isLive: boolean) => void} */

@@ -115,6 +115,16 @@ public record Authenticator(GuestIdSigner signer, SessionSigner sessions, LongSu
     }
   }
 
+  /** Such a session only names a tablet. It must allow nothing, because its key may be stolen. */
+  Optional<Session> tabletBeforeRevocation(ApiRequest request) {
+    return request
+        .header("Authorization")
+        .map(text -> BEARER.matcher(text.strip()))
+        .filter(Matcher::matches)
+        .flatMap(
+            bearer -> sessions.ofTabletBeforeRevocation(bearer.group(1), nowMillis.getAsLong()));
+  }
+
   private Optional<Customer> known(ApiRequest request) {
     Optional<Session> session = session(request);
     // An account that sends no guest id has a namespace of its own.
@@ -136,7 +146,7 @@ public record Authenticator(GuestIdSigner signer, SessionSigner sessions, LongSu
     if (verdict instanceof SessionSigner.Verdict.Valid valid) {
       return valid.session();
     }
-    if (sessions.isOfTabletBeforeRevocation(text, nowMillis.getAsLong())) {
+    if (sessions.ofTabletBeforeRevocation(text, nowMillis.getAsLong()).isPresent()) {
       throw SessionChecks.kitRevoked();
     }
     return refuse(((SessionSigner.Verdict.Refused) verdict).refusal());

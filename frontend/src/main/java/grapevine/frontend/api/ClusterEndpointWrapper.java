@@ -118,6 +118,20 @@ public final class ClusterEndpointWrapper {
     return request -> answer(request, IdempotencyKey.ofOrFresh(request), work);
   }
 
+  /**
+   * Like {@link #repeatableWrite}, for the request from which a tablet learns that it was removed.
+   * It learns that also if a revoked kit has ended its session since.
+   */
+  public Endpoint tabletReport(Work work) {
+    return request ->
+        authenticator
+            .tabletBeforeRevocation(request)
+            .map(
+                tablet ->
+                    answerGuest(request, call -> SessionChecks.refuseAfterRevocation(call, tablet)))
+            .orElseGet(() -> answer(request, IdempotencyKey.ofOrFresh(request), work));
+  }
+
   /** Like {@link #write}, for what may be a customer's first request: see {@link #answerFirst}. */
   public Endpoint firstWrite(Work work) {
     return request -> answerFirst(request, IdempotencyKey.of(request), work);

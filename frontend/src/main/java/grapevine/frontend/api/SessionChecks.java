@@ -104,11 +104,7 @@ public final class SessionChecks {
         throw kitRevoked();
       }
       // A tablet deletes its customers' details only if it was removed, not if a restore forgot it.
-      throw found.ended() && Tablet.isId(session.accountId())
-          ? Problem.of(ProblemCode.SESSION_INVALID, "This tablet was removed. Pair it again.")
-              .with("tabletRemoved", true)
-              .refused()
-          : refusal();
+      throw found.ended() && Tablet.isId(session.accountId()) ? tabletRemoved() : refusal();
     }
     Viewer viewer = session.viewer().with(found.rights());
     valid.put(session.id(), new Check(now, before, viewer));
@@ -147,6 +143,23 @@ public final class SessionChecks {
   public synchronized long expiryMillis(Session session) {
     Long later = renewed.get(session.id());
     return later == null ? session.expiresAtMillis() : Math.max(later, session.expiresAtMillis());
+  }
+
+  /** Always fails, and says whether the tablet was also removed. */
+  static <T> CompletableFuture<T> refuseAfterRevocation(ApiCallContext call, Session tablet) {
+    return ask(call, tablet)
+        .thenApply(
+            found -> {
+              throw found.ended() && !found.equals(AccountQuery.FoundSession.KIT_REVOKED)
+                  ? tabletRemoved()
+                  : kitRevoked();
+            });
+  }
+
+  private static RuntimeException tabletRemoved() {
+    return Problem.of(ProblemCode.SESSION_INVALID, "This tablet was removed. Pair it again.")
+        .with("tabletRemoved", true)
+        .refused();
   }
 
   /** Such a tablet keeps its sales, and sends them when it is paired again. */

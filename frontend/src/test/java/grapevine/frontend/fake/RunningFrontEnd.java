@@ -51,7 +51,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * docs/openapi.yaml.
  */
 public final class RunningFrontEnd implements BeforeEachCallback, AfterEachCallback {
-  public static final ClusterKey KEY = ClusterKey.of("a key for tests, long enough");
+  private static final String KEY_TEXT = "a key for tests, long enough";
+
+  public static final ClusterKey KEY = ClusterKey.of(KEY_TEXT);
   public static final MediaType JSON = MediaType.get("application/json");
 
   private static final ZoneId LONDON = ZoneId.of("Europe/London");
@@ -125,16 +127,22 @@ public final class RunningFrontEnd implements BeforeEachCallback, AfterEachCallb
     if (!hasOldData) {
       cluster.force(new RaiseFeatureLevel(FeatureLevel.FLOOR));
     }
-    start("fe1");
+    start("fe1", KEY);
   }
 
   /** Later requests go to another front end of the same cluster, which has seen nothing yet. */
   public void replaceProcess() throws Exception {
     process.stop();
-    start("fe2");
+    start("fe2", KEY);
   }
 
-  private void start(String name) throws Exception {
+  /** As after a revoked kit. The sessions that this class signs are then refused. */
+  public void restartWithNextKey() throws Exception {
+    process.stop();
+    start("fe1", ClusterKey.of(ClusterKey.nextText(KEY_TEXT, Instant.ofEpochMilli(nowMillis()))));
+  }
+
+  private void start(String name, ClusterKey key) throws Exception {
     Scheduler scheduler = time.scheduler();
     FrontEndProcess.Identity identity =
         new FrontEndProcess.Identity(name, new HostPort("127.0.0.1", 0), Optional.empty());
@@ -144,7 +152,7 @@ public final class RunningFrontEnd implements BeforeEachCallback, AfterEachCallb
             access.call(),
             FrontEndSettings.standard(REPLICAS, 2),
             cluster,
-            KEY,
+            key,
             scheduler,
             server -> scheduler.executor("replies"),
             () -> QUICK_ARGON2ID);

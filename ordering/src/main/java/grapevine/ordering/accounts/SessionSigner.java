@@ -67,15 +67,13 @@ public final class SessionSigner {
     return HexFormat.of().formatHex(key.mac("link/" + callId.hex()), 0, LINK_BYTES);
   }
 
-  /** Whether this is a tablet's session that was valid until the kit was revoked. */
-  public boolean isOfTabletBeforeRevocation(String text, long nowMillis) {
-    return ofPreviousKey
-        .filter(
-            previous ->
-                previous.verify(text, nowMillis) instanceof Verdict.Valid valid
-                    ? Tablet.isId(valid.session().accountId())
-                    : previous.isOfTabletBeforeRevocation(text, nowMillis))
-        .isPresent();
+  /** Empty unless this is a tablet's session that was valid until the kit was revoked. */
+  public Optional<Session> ofTabletBeforeRevocation(String text, long nowMillis) {
+    return ofPreviousKey.flatMap(
+        previous ->
+            previous.verify(text, nowMillis) instanceof Verdict.Valid valid
+                ? Optional.of(valid.session()).filter(it -> Tablet.isId(it.accountId()))
+                : previous.ofTabletBeforeRevocation(text, nowMillis));
   }
 
   /** A front end whose clock was far ahead has made it. A tablet's session never expires anyway. */

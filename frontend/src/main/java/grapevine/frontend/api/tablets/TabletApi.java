@@ -60,7 +60,7 @@ public final class TabletApi {
         .bind("listTablets", calls.endpoint(this::list))
         .bind("pairTablet", calls.write(this::pair))
         .bind("removeTablet", calls.repeatableWrite(this::remove))
-        .bind("reportTabletLog", calls.repeatableWrite(this::report));
+        .bind("reportTabletLog", calls.tabletReport(this::report));
   }
 
   record Pairing(String name) {

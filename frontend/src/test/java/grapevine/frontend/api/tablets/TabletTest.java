@@ -102,6 +102,19 @@ class TabletTest {
   }
 
   @Test
+  void t2_a_tablet_hears_that_it_was_removed_also_after_the_kit_was_revoked() throws Exception {
+    done(two.person("mia").delete(two.at + "/tablets/" + two.counter.path("id").asText()));
+
+    frontEnd.restartWithNextKey();
+
+    assertThat(two.report(two.counter, NOTHING).json().path("tabletRemoved").asBoolean()).isTrue();
+    HttpAnswer kept = two.report(two.kitchen, NOTHING);
+    assertThat(kept.refusal()).isEqualTo("401 SESSION_INVALID");
+    assertThat(kept.json().has("kitRevoked")).isTrue();
+    assertThat(kept.json().has("tabletRemoved")).isFalse();
+  }
+
+  @Test
   void t3_a_managers_pin_allows_one_refund_and_the_audit_log_names_the_manager() {
     setPin("mia", "402917");
     String sale = two.sell(by("kim", 0));

@@ -18,7 +18,7 @@ import java.util.Map;
  *     null if all get 24 hours
  * @param printerCodePage the code page of thermal printers; null for the western one
  * @param postcode null if the country has no postcodes
- * @param callingCode for the pages, which have no libphonenumber; null in the row for the others
+ * @param callingCode for the pages, which have no libphonenumber; null if the row does not say
  * @param phoneExample null if libphonenumber's example serves
  * @param openData true if the providers of open data and the built-in postcodes cover the country
  * @param amountScale raises the limits on amounts, which suit pounds and euros, for a currency in

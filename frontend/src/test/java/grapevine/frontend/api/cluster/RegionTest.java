@@ -137,6 +137,7 @@ class RegionTest {
     assertThat(frontEnd.get("/v1/countries").json().path("items").toString().replace('"', '\''))
         .contains(
             "{'country':'IE','currency':'EUR','timeZones':['Europe/Dublin'],'unsupported':[]}",
+            "'timeZones':['Europe/Rome'],'unsupported':['CERTIFIED_TILLS']}",
             "'timeZones':['Europe/Paris'],'unsupported':['CERTIFIED_TILLS']}");
   }
 

@@ -2706,6 +2706,8 @@ paths:
           description: 'The `plan.id` of a dry run. If the import would now do something else, it is refused with the reason MENU_CHANGED'}
         - {name: sheet, in: query, schema: {type: string},
           description: 'The name of the sheet to read, or its number, starting at 1. The default is the first sheet that contains a menu'}
+        - {name: encoding, in: query, schema: {type: string}, example: windows-1252,
+          description: 'For a text file that is not in Unicode: one of the `spellings` of a dry run. The default is the first of them'}
         - name: column
           in: query
           schema: {type: array, maxItems: 50, items: {type: string}}
@@ -10019,6 +10021,14 @@ components:
         left: {$ref: '#/components/schemas/LeftRows'}
         proposedHours: {$ref: '#/components/schemas/ProposedHours'}
         plan: {$ref: '#/components/schemas/ImportPlan'}
+        spellings:
+          description: Present if the file's encoding was guessed. Show each one's words, and send the `encoding` of the right one
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [encoding, words]
+            properties: {encoding: {type: string}, words: {type: array, maxItems: 20, items: {type: string}}}
         dishes:
           type: array
           items:

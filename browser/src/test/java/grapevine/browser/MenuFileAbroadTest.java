@@ -35,10 +35,11 @@ class MenuFileAbroadTest {
     Workers.logIn(browser, home + "/kitchen", "Yui");
     browser.visit(home + "/kitchen#/file/" + restaurant);
 
-    choose("dollars.csv", "商品名,価格\n親子丼,$8.50\n");
+    choose("dollars.csv", "親子丼", "商品名,価格\n親子丼,$8.50\n");
     browser.awaitText("#found", "The prices are not in yen");
     choose(
         "menu.csv",
+        "ざるそば",
         "カテゴリ,商品名,価格,アレルギー,税率\n麺,ざるそば,\"1,200円\",そば・小麦,8%\n飲み物,緑茶,300,なし\n飲み物,梅酒,500円(税抜),\n");
     browser.awaitText("#understood", "1,200");
     browser.awaitText("#understood", "Contains buckwheat, wheat");
@@ -51,8 +52,11 @@ class MenuFileAbroadTest {
     assertThat(browser.complaints()).isEmpty();
   }
 
-  private void choose(String name, String content) throws IOException {
+  private void choose(String name, String word, String content) throws IOException {
     Path file = Files.writeString(folder.resolve(name), content, Charset.forName("windows-31j"));
     browser.find("#menu-file").sendKeys(file.toString());
+    browser.awaitText("#words-windows-31j", word);
+    browser.picture("tokyo-spelling");
+    browser.click("#in-windows-31j");
   }
 }

@@ -44,6 +44,7 @@ class Reading {
     this.onward = onward;
     this.leaving = leaving;
     this.content = null;
+    this.encoding = '';
     this.prices = '';
     this.sheet = '';
     this.columns = {};
@@ -66,6 +67,7 @@ class Reading {
 
   async preview(content) {
     this.content = content;
+    this.encoding = '';
     this.prices = '';
     this.sheet = '';
     this.columns = {};
@@ -88,7 +90,7 @@ class Reading {
       const needsChoosing = Boolean(seen.refused) || Object.keys(this.columns).length > 0 || seen.dishes.length === 0;
       const how = howRead(seen.reading, needsChoosing, sheet => this.chooseSheet(sheet),
         (use, column) => this.chooseColumn(seen.reading.sheet, use, column));
-      shown = seen.refused ? [this.refused(seen.refused), how] : [how, this.understood(seen)];
+      shown = seen.spellings ? this.whichSpelling(seen.spellings) : seen.refused ? [this.refused(seen.refused), how] : [how, this.understood(seen)];
     } catch (problem) {
       shown = problem.document?.reason ? this.refused(problem.document.reason) : complaint(problem);
     }
@@ -99,7 +101,7 @@ class Reading {
 
   /** The preview and the import are asked alike, so that what is saved is what was shown. */
   address(query, acceptedHours = []) {
-    const url = new URL(withQuery(this.path, {...query, prices: this.prices, sheet: this.sheet}), location.href);
+    const url = new URL(withQuery(this.path, {...query, prices: this.prices, sheet: this.sheet, encoding: this.encoding}), location.href);
     Object.entries(this.columns).forEach(([use, column]) => url.searchParams.append('column', `${use}=${column}`));
     acceptedHours.forEach(section => url.searchParams.append('acceptHours', section));
     return url.pathname + url.search;
@@ -127,6 +129,16 @@ class Reading {
 
   refused(reason) {
     return reason === 'PRICES_AMBIGUOUS' ? this.whichUnit() : notice('bad', h('p', {}, refusal(reason)));
+  }
+
+  whichSpelling(spellings) {
+    const answer = ({encoding, words}) => h('p', {}, h('strong', {id: `words-${encoding}`}, words.join(', ')), ' ', button(t('These are right'), () => {
+      this.encoding = encoding;
+      return this.look();
+    }, {id: `in-${encoding}`, 'aria-describedby': `words-${encoding}`}));
+    return h('fieldset', {}, h('legend', {}, t('Are these words spelled correctly?')),
+      h('p', {}, t('The file does not name its encoding. Choose the words that are right. If none are, save the file as “CSV UTF-8” or for Excel, and choose it again.')),
+      spellings.map(answer));
   }
 
   whichUnit() {

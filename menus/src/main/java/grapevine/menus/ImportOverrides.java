@@ -6,15 +6,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The sheet and columns that the owner has chosen for a menu import, which override automatic
- * detection.
+ * The sheet, columns and encoding that the owner has chosen for a menu import, which override
+ * automatic detection.
  *
  * @param sheet the sheet's name or number; null for the first sheet with a menu
  * @param columns the columns for each role, by number, name or letter; an empty list means that no
  *     column has the role
+ * @param encoding that of one of the file's {@link Spelling}s; null for the first
  */
-public record ImportOverrides(String sheet, Map<ColumnRole, List<String>> columns) {
-  public static final ImportOverrides NONE = new ImportOverrides(null, Map.of());
+public record ImportOverrides(
+    String sheet, Map<ColumnRole, List<String>> columns, String encoding) {
+  public static final ImportOverrides NONE = new ImportOverrides(null, Map.of(), null);
 
   /**
    * @param columns each like "name=Entry" or "diet=none"
@@ -60,7 +62,11 @@ public record ImportOverrides(String sheet, Map<ColumnRole, List<String>> column
         throw new IllegalArgumentException("Choose one column for the " + use.word() + ".");
       }
     }
-    return new ImportOverrides(sheet, chosen);
+    return new ImportOverrides(sheet, chosen, null);
+  }
+
+  public ImportOverrides withEncoding(String chosen) {
+    return new ImportOverrides(sheet, columns, chosen);
   }
 
   /**
@@ -69,7 +75,8 @@ public record ImportOverrides(String sheet, Map<ColumnRole, List<String>> column
    */
   @Override
   public String toString() {
-    return "Corrections[sheet=" + sheet + ", columns=" + columns + "]";
+    String text = "Corrections[sheet=" + sheet + ", columns=" + columns + "]";
+    return encoding == null ? text : text + " " + encoding;
   }
 
   private static ColumnRole use(String word) {

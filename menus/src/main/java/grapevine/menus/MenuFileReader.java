@@ -54,11 +54,25 @@ public final class MenuFileReader {
         return XlsxReader.read(file, currencies, prices, corrections, language);
       }
       return corrections.sheet() == null
-          ? readText(MenuText.of(file, region), currencies, prices, corrections, language)
+          ? readText(text(file, region, corrections), currencies, prices, corrections, language)
           : MenuImportResult.refused(FileRejectionReason.NO_SUCH_SHEET);
     } catch (FileRejectedException refused) {
       return MenuImportResult.refused(refused.reason());
     }
+  }
+
+  /**
+   * The ways to read a file whose encoding has to be guessed, the guess first. Empty if no word is
+   * in doubt.
+   */
+  public static List<Spelling> spellings(byte[] file, Region region) {
+    return XlsxReader.isOne(file) ? List.of() : MenuText.spellings(file, region);
+  }
+
+  private static String text(byte[] file, Region region, ImportOverrides corrections) {
+    return corrections.encoding() == null
+        ? MenuText.of(file, region)
+        : MenuText.in(corrections.encoding(), file, region);
   }
 
   private static MenuImportResult readText(

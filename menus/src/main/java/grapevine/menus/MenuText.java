@@ -7,6 +7,7 @@ import grapevine.common.TextDecoder;
 import grapevine.common.region.Region;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -28,13 +29,7 @@ final class MenuText {
   private MenuText() {}
 
   static String of(byte[] file, Region region) {
-    List<String> texts =
-        TextDecoder.readings(
-            file,
-            codePages(region),
-            (text, isBestGuess) ->
-                !BROKEN_WORD.matcher(text).find()
-                    && (isBestGuess || hasUsualLetters(text, region)));
+    List<String> texts = readings(file, region);
     if (isBinary(texts.isEmpty() ? new String(file, StandardCharsets.ISO_8859_1) : texts.get(0))) {
       throw new FileRejectedException(FileRejectionReason.NOT_A_MENU);
     }
@@ -42,6 +37,35 @@ final class MenuText {
       throw new FileRejectedException(FileRejectionReason.ENCODING_UNKNOWN);
     }
     return texts.get(0);
+  }
+
+  /** In the encoding of one of the file's {@link #spellings}. */
+  static String in(String encoding, byte[] file, Region region) {
+    if (spellings(file, region).stream().noneMatch(it -> it.encoding().equals(encoding))) {
+      throw new FileRejectedException(FileRejectionReason.ENCODING_UNKNOWN);
+    }
+    return new String(file, Charset.forName(encoding));
+  }
+
+  /** The first is the one that {@link #of} guesses. Empty if no word is in doubt. */
+  static List<Spelling> spellings(byte[] file, Region region) {
+    List<Spelling> spellings = new ArrayList<>();
+    for (String text : readings(file, region)) {
+      codePages(region).stream()
+          .filter(codePage -> new String(file, codePage).equals(text))
+          .findFirst()
+          .filter(codePage -> !isBinary(text))
+          .ifPresent(codePage -> spellings.add(Spelling.of(codePage.name(), text)));
+    }
+    return spellings.stream().anyMatch(Spelling::hasLetters) ? spellings : List.of();
+  }
+
+  private static List<String> readings(byte[] file, Region region) {
+    return TextDecoder.readings(
+        file,
+        codePages(region),
+        (text, isBestGuess) ->
+            !BROKEN_WORD.matcher(text).find() && (isBestGuess || hasUsualLetters(text, region)));
   }
 
   /** The region's own comes first. Everywhere, some computers are set to a Western language. */

@@ -31,6 +31,7 @@ import grapevine.menus.MenuFileReader;
 import grapevine.menus.MenuImportResult;
 import grapevine.menus.PriceUnit;
 import grapevine.menus.SkippedRow;
+import grapevine.menus.Spelling;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DerivedIds;
 import grapevine.ordering.accounts.Permission;
@@ -75,6 +76,7 @@ final class MenuFileApi {
             "plan",
             "sheet",
             "column",
+            "encoding",
             "acceptHours")
         .bind("fetchGloriaFoodMenu", this::fetch)
         .bind("exportMenu", this::write, "format", "decimalComma");
@@ -93,11 +95,13 @@ final class MenuFileApi {
    *
    * @param proposedHours those that the owner has not accepted
    * @param plan null if the file is refused, or a dish is not valid
+   * @param spellings empty unless the encoding was guessed
    */
   record Preview(
       @JsonUnwrapped MenuImportResult file,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Proposal> proposedHours,
-      @JsonInclude(JsonInclude.Include.NON_NULL) ImportPlan plan) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) ImportPlan plan,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Spelling> spellings) {}
 
   /**
    * The options of a menu import.
@@ -230,8 +234,19 @@ final class MenuFileApi {
     MenuImportResult read =
         MenuFileReader.read(
             body, call.region(), wanted.prices, wanted.corrections, language, vat.added());
+    List<Spelling> spellings =
+        wanted.corrections.encoding() == null
+            ? MenuFileReader.spellings(body, call.region())
+            : List.of();
     if (read.refused() != null) {
-      return new Preview(read, List.of(), null);
+      return new Preview(read, List.of(), null, spellings);
+    }
+    if (!spellings.isEmpty()) {
+      read =
+          read.withNote(
+              language.text(
+                  "The file does not name its encoding, so its accents were guessed: {{words}}. If they are wrong, save it as “CSV UTF-8”, and import it again.",
+                  Map.of("words", String.join(", ", spellings.get(0).words()))));
     }
     read = VatImport.checked(read, vat, language);
     read = ImportedKitchenWords.checked(read, language);
@@ -246,7 +261,8 @@ final class MenuFileApi {
                           "acceptHours must name a heading of the file that has hours in its name. A dry run lists them in proposedHours.")));
     }
     List<ImportedDish> dishes = ImportedHours.with(file.dishes(), accepted);
-    return new Preview(file.with(dishes, List.of()), ImportedHours.proposed(dishes, kitchen), null);
+    return new Preview(
+        file.with(dishes, List.of()), ImportedHours.proposed(dishes, kitchen), null, spellings);
   }
 
   /** The file with what saving it would do, or why it would be refused. */
@@ -262,14 +278,19 @@ final class MenuFileApi {
     }
     try {
       MenuImport planned = new MenuImport(call, kitchen, rates, file, wanted.choices);
-      return new Preview(planned.report(), preview.proposedHours, planned.checkedPlan());
+      return new Preview(
+          planned.report(), preview.proposedHours, planned.checkedPlan(), preview.spellings);
     } catch (IllegalArgumentException invalid) {
       Language language = call.request().language();
       String warning =
           language.text(
               "The file cannot be saved, because a dish is not valid: {{reason}}.",
               Map.of("reason", Phrase.of(invalid).in(language)));
-      return new Preview(file.with(file.dishes(), List.of(warning)), preview.proposedHours, null);
+      return new Preview(
+          file.with(file.dishes(), List.of(warning)),
+          preview.proposedHours,
+          null,
+          preview.spellings);
     }
   }
 
@@ -286,7 +307,8 @@ final class MenuFileApi {
 
   private static ImportOverrides corrections(QueryParameters parameters) {
     try {
-      return ImportOverrides.of(parameters.text("sheet").orElse(null), parameters.all("column"));
+      return ImportOverrides.of(parameters.text("sheet").orElse(null), parameters.all("column"))
+          .withEncoding(parameters.text("encoding").orElse(null));
     } catch (IllegalArgumentException wrong) {
       throw QueryParameters.refusal(wrong.getMessage());
     }

@@ -3,6 +3,7 @@ package grapevine.frontend.api.restaurants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.TextDecoder;
 import grapevine.common.region.Region;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
@@ -40,6 +41,37 @@ class MenusAbroadTest {
         frontEnd.get(menu + "/export?format=json", "Authorization", bearer).json().toString();
     assertThat(export).contains("\"currency\":\"JPY\"", "wheat", "Mon-Fri 11:00-14:00");
     assertThat(importing("", export).json().path("unchanged").asInt()).isEqualTo(2);
+  }
+
+  @Test
+  void a_file_that_is_not_in_unicode_shows_its_doubtful_words_and_is_read_as_the_owner_says() {
+    open("PL", "00-001");
+    byte[] file = "Dish,Price\nCrêpe,4.50\nCrêpes,6.50\n".getBytes(TextDecoder.WESTERN);
+    String path = menu + "/import?dryRun=true";
+
+    JsonNode guessed = frontEnd.file(path, file, owner()).json();
+    assertThat(guessed.path("spellings").toString().replace('"', '\''))
+        .isEqualTo(
+            "[{'encoding':'windows-1250','words':['Crępe']},{'encoding':'windows-1252','words':['Crêpe']}]");
+    assertThat(guessed.at("/reading/notes/0").asText()).contains("guessed", "Crępe");
+    assertThat(frontEnd.file(path + "&encoding=x", file, owner()).text("refused"))
+        .isEqualTo("ENCODING_UNKNOWN");
+
+    JsonNode saved = frontEnd.file(menu + "/import?encoding=windows-1252", file, owner()).json();
+    assertThat(saved.path("reading").has("notes")).isFalse();
+    assertThat(frontEnd.get(menu).json().at("/categories/0/items").findValuesAsText("name"))
+        .containsExactly("Crêpe", "Crêpes");
+  }
+
+  @Test
+  void unicode_and_the_signs_of_prices_raise_no_question_about_spelling() {
+    open("GB", "DH1 3LE");
+    byte[] pounds = "Dish,Price\nSoup,£4.50\n".getBytes(TextDecoder.WESTERN);
+
+    assertThat(frontEnd.file(menu + "/import?dryRun=true", pounds, owner()).json().has("spellings"))
+        .isFalse();
+    assertThat(importing("?dryRun=true", "Dish,Price\nCrêpe,4.50").json().has("spellings"))
+        .isFalse();
   }
 
   @Test

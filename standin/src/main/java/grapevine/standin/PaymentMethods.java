@@ -25,6 +25,11 @@ record PaymentMethods(List<String> offered, boolean holdsCards) {
    */
   static final List<String> OPTIONAL = List.of("ideal", "bancontact", "sepa_debit", "paypal");
 
+  /**
+   * Stands for a method that is newer than the API version. It is off until a test activates it.
+   */
+  static final String NEWER = "newer_debit";
+
   private static final String NAMED = "payment_method_types";
   private static final String EXCLUDED = "excluded_payment_method_types";
 
@@ -56,7 +61,7 @@ record PaymentMethods(List<String> offered, boolean holdsCards) {
     List<String> fitting =
         Stream.concat(
                 Stream.of(CARD),
-                OPTIONAL.stream()
+                Stream.concat(OPTIONAL.stream(), Stream.of(NEWER))
                     .filter(takesCurrency)
                     .filter(method -> !holdsAll && active.contains(method)))
             .toList();

@@ -202,17 +202,6 @@ class OfflinePageTest {
   }
 
   @Test
-  void without_a_connection_staff_are_told_to_ask_a_caller_about_allergies() {
-    browser.click("#tabs a[href^='#/new/']", "#channel-TELEPHONE");
-    browser.offline(true);
-
-    browser.type("#caller-phone", "06 12 34 56 78");
-
-    browser.awaitText("#regular", "Ask the customer about allergies.");
-    browser.picture("caller-offline");
-  }
-
-  @Test
   void a_tick_for_handed_over_outlasts_the_next_dish() {
     browser.click("#tabs a[href^='#/new/']", "#handed-over", shop.tile("Margherita"));
     browser.awaitText("#to-pay", "€8.50");

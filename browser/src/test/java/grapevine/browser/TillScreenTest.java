@@ -99,6 +99,7 @@ class TillScreenTest {
     add(4);
     browser.type("#own-fee", "2");
     browser.awaitText("#to-pay", "£");
+    browser.awaitText("#regular", "Ask the customer about allergies.");
     browser.picture("till-offline");
 
     assertThat(Takeaway.inView(browser, ".basket .line")).isEqualTo(4);

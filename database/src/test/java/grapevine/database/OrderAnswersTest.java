@@ -9,11 +9,15 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.ActorRole;
+import grapevine.ordering.orders.Cooking;
+import grapevine.ordering.orders.MarkDishes;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderQuery;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +55,19 @@ class OrderAnswersTest {
     rows.release("a", "a-bob");
     rows.commit();
     assertThat(isUnknown("a", COURIER)).isTrue();
+  }
+
+  @Test
+  void a_mark_is_shown_by_a_replica_manager_that_has_not_executed_the_rise_of_the_level_yet() {
+    rows.place("a", FulfilmentType.DELIVERY, 1_000);
+    TreeMap<String, Integer> started = new TreeMap<>(Map.of("0", Cooking.STARTED));
+    rows.make(
+        "mark",
+        new MarkDishes(
+            Samples.orderId("a"), started, MarkDishes.Effect.COOKING, ActorRole.RESTAURANT, 2_000));
+    rows.commit();
+
+    assertThat(Cooking.of(found("a", OPERATOR).order()).steps()).isEqualTo(started);
   }
 
   @Test

@@ -102,8 +102,7 @@ public record Order(
         CourierPay courierPay,
     @JsonInclude(JsonInclude.Include.NON_NULL) NamedZone zone,
     @JsonInclude(JsonInclude.Include.NON_NULL) String allergy,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @JsonView(FeatureLevel.Level13.class)
-        Cooking cooking)
+    @JsonInclude(JsonInclude.Include.NON_NULL) Cooking cooking)
     implements Prices {
   static final String BY_CUSTOMER = "customer";
   static final String BY_RESTAURANT = "restaurant";

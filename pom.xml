@@ -44,14 +44,14 @@
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <jackson.version>2.21.9</jackson.version>
     <caffeine.version>3.2.2</caffeine.version>
-    <jetty.version>12.1.15</jetty.version>
+    <jetty.version>12.1.16</jetty.version>
     <okhttp.version>5.5.1</okhttp.version>
     <opening-hours-parser.version>0.29.0</opening-hours-parser.version>
     <resilience4j.version>2.3.0</resilience4j.version>
-    <sqlite.version>3.53.2.1</sqlite.version>
+    <sqlite.version>3.53.4.0</sqlite.version>
     <slf4j.version>2.0.18</slf4j.version>
     <ratis.version>3.2.1</ratis.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <micrometer.version>1.17.4</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
     <jline.version>4.5.0</jline.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>

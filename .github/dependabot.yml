@@ -5,9 +5,15 @@ updates:
     directory: /
     schedule:
       interval: monthly
+    ignore:
+      # From 2.43 on, Error Prone needs Java 21. The workflow does not run -Plint, so it would not notice.
+      - dependency-name: com.google.errorprone:error_prone_core
+        versions: [">= 2.43"]
     groups:
       maven:
         update-types: [minor, patch]
+        # Ratis gets a pull request of its own. We call its private methods, so each version needs a review (docs/decisions.md, 11).
+        exclude-patterns: ["org.apache.ratis:*"]
   - package-ecosystem: npm
     directories:
       - /browser

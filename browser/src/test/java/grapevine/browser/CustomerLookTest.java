@@ -99,6 +99,8 @@ class CustomerLookTest {
     look(size, "start");
     browser.visit(home + "/#/restaurants?postcode=DH1+3LE");
     browser.find(".card");
+    // Closed restaurants come last, so the picture is "nearest first" only if its six are open.
+    browser.find(".card:nth-child(6) .tag.good");
     Object ownColour = browser.run(ACCENT);
     look(size, "restaurants");
     Customer.fillBasket(browser, home);

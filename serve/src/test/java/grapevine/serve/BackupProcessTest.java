@@ -10,6 +10,7 @@ import grapevine.serve.backup.EarlierBackups;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
@@ -102,6 +103,19 @@ class BackupProcessTest {
         .contains("Never start the old shop again");
     shop.start("new");
     assertThat(shop.get(ACCOUNTS)).contains("Xavier").doesNotContain("Yvonne", "Zebedee");
+  }
+
+  /** R30. */
+  @Test
+  void a_removal_of_access_is_backed_up_at_once() throws Exception {
+    openRestaurant();
+    shop.chooseFolder();
+    first.awaitOutput("backups have expired");
+
+    asOwner("POST", "/v1/sessions/others", "{\"password\":\"invented words for a test\"}");
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> first.output().contains("backed up the changes"));
   }
 
   @Test

@@ -1,6 +1,7 @@
 package grapevine.common.upkeep;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -44,17 +45,22 @@ public record Backup(String id, ZonedDateTime time, @Nullable Label label, boole
     public Label(Generation generation, long updates, long runSeconds) {
       this(generation, updates, runSeconds, null);
     }
+
+    List<String> newestChanges() {
+      return author == null ? List.of() : author.newestChanges;
+    }
   }
 
   /**
    * The machine that has made a backup.
    *
    * @param claim the generation that its disk claimed. A take-over raises it
-   * @param newestOrders the call id of each origin's last order. Whoever has that order has the
-   *     earlier ones too (R2)
+   * @param newestChanges names each origin's last order, and the newest entries of the erasure
+   *     list. Whoever has these has the earlier ones too (R2)
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  public record Author(String member, long claim, List<String> newestOrders) {}
+  public record Author(
+      String member, long claim, @JsonProperty("newestOrders") List<String> newestChanges) {}
 
   /** Stands for a backup that a repository does not list, but whose label still counts. */
   public static Backup elsewhere(Label label) {

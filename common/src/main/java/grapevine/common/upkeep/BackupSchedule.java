@@ -20,6 +20,12 @@ public final class BackupSchedule {
   /** The interval is at least so many times as long as a backup of changes takes. */
   private static final int INTERVAL_FACTOR = 10;
 
+  /** Any customer can remove access, so only this many early backups come without a pause. */
+  private static final int EARLY_AT_ONCE = 5;
+
+  /** After those, one interval has at most this many. */
+  private static final int EARLY_PER_INTERVAL = 5;
+
   public enum Task {
     NONE,
     BACK_UP,
@@ -40,6 +46,8 @@ public final class BackupSchedule {
   private OptionalLong turnBeganMillis = OptionalLong.empty();
   private long savedSequence = -1;
   private long wantedErasureTurn;
+  private @Nullable String newestRemoval;
+  private long earlyPausesEndNanos = Long.MIN_VALUE;
   private boolean isOff;
   private boolean isDrillWanted;
   private boolean isMoveWanted;
@@ -88,6 +96,15 @@ public final class BackupSchedule {
     savedSequence = -1;
   }
 
+  /**
+   * R30: a backup is due early unless the last one has this removal of access.
+   *
+   * @param newest as a label names it; null if there is none, or its block was lifted
+   */
+  public synchronized void sawRemoval(@Nullable String newest) {
+    newestRemoval = newest;
+  }
+
   /** R30: whether this machine may confirm the erasures up to this turn. If not, they are due. */
   public synchronized boolean hasSaved(long erasureTurn) {
     wantedErasureTurn = Math.max(wantedErasureTurn, erasureTurn);
@@ -121,6 +138,9 @@ public final class BackupSchedule {
         isOlder(state.savedMillis(), Duration.ofSeconds(state.last().intervalSeconds()), now);
     if (isUrgent || (hasWaited && (isNightly || sequence != savedSequence))) {
       return isDrillWanted || backupRetry.isDue(now.nanos()) ? begin(isDrillDue, now) : Task.NONE;
+    }
+    if (isRemovalUnsaved() && takeEarlyTurn(now)) {
+      return begin(/* withDrill= */ false, now);
     }
     if (hasWaited) {
       state = state.saved(now.millis(), state.last());
@@ -243,6 +263,23 @@ public final class BackupSchedule {
     return peers != null
         && peers.stream()
             .noneMatch(other -> other.machine() < state.machine() && other.failure() == null);
+  }
+
+  private boolean isRemovalUnsaved() {
+    Backup.Label label = state.last().label();
+    return newestRemoval != null
+        && (label == null || !label.newestChanges().contains(newestRemoval));
+  }
+
+  private boolean takeEarlyTurn(Now now) {
+    long pauseNanos =
+        Duration.ofSeconds(state.last().intervalSeconds()).toNanos() / EARLY_PER_INTERVAL;
+    long endNanos = Math.max(earlyPausesEndNanos, now.nanos()) + pauseNanos;
+    if (endNanos - now.nanos() > EARLY_AT_ONCE * pauseNanos) {
+      return false;
+    }
+    earlyPausesEndNanos = endNanos;
+    return true;
   }
 
   private Task begin(boolean withDrill, Now now) {

@@ -144,7 +144,7 @@ public final class RollbackCheck {
   }
 
   private static List<String> ordersOf(@Nullable Label label) {
-    return label == null ? List.of() : authorOf(label).newestOrders();
+    return label == null ? List.of() : label.newestChanges();
   }
 
   private static Author authorOf(Label label) {

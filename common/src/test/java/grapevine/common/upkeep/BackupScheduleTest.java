@@ -40,6 +40,32 @@ class BackupScheduleTest {
     assertThat(work(first, DAY, 2)).containsExactly(Task.BACK_UP);
   }
 
+  /** R30. */
+  @Test
+  void a_removal_of_access_is_saved_at_once_and_a_flood_of_them_once_a_minute() {
+    work(first, 600, 1);
+
+    for (int removal = 1; removal <= 5; removal++) {
+      assertThat(saveRemoval("removal " + removal, 601)).isTrue();
+      assertThat(work(first, 601, 2)).isEmpty();
+    }
+    assertThat(saveRemoval("one more", 601)).isFalse();
+    assertThat(saveRemoval("one more", 602)).isTrue();
+    assertThat(saveRemoval("yet another", 602)).isFalse();
+    first.sawRemoval(null);
+    assertThat(work(first, 604, 2)).isEmpty();
+  }
+
+  private boolean saveRemoval(String name, long minute) {
+    first.sawRemoval(name);
+    boolean isDue = first.next(at(minute), 2, START_MILLIS) == Task.BACK_UP;
+    if (isDue) {
+      Backup.Author author = new Backup.Author("rm1.a", 0, List.of(name));
+      first.backedUp(at(minute), new Backup.Label(Backups.FIRST, 2, 2, author), 2, 0, false);
+    }
+    return isDue;
+  }
+
   @Test
   void the_weekly_drill_moves_to_the_night() {
     List<Long> drills = new ArrayList<>();

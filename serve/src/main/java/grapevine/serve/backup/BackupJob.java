@@ -189,6 +189,7 @@ public final class BackupJob implements PurgeJob.Backups {
         backUpLast(chosen);
         return PacedJob.END;
       }
+      schedule.sawRemoval(states.newest(NewestRemovals::ofAccess).orElse(null));
       Task task =
           schedule.next(
               now(),

@@ -49,7 +49,7 @@ final class BackupLabels {
         me.shop().generationIn(all, me.peers().isEmpty()),
         me.shop().updates(),
         runClock.read(clock.nanos()),
-        new Backup.Author(me.member(), me.shop().number(), states.newest(ShopData::newestOrders)));
+        new Backup.Author(me.member(), me.shop().number(), states.newest(ShopData::newestChanges)));
   }
 
   RollbackCheck.Machine machine() throws BackupFailure {

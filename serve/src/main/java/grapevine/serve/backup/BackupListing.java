@@ -96,7 +96,7 @@ public record BackupListing(
     if (author != null) {
       tags.add("member=" + author.member());
       tags.add("claim=" + author.claim());
-      tags.add("orders=" + String.join("+", author.newestOrders()));
+      tags.add("orders=" + String.join("+", author.newestChanges()));
     }
     return tags;
   }

@@ -14,6 +14,7 @@ import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.VectorTimestamp;
 import grapevine.serve.host.ShopDirectory;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -58,8 +59,15 @@ final class ShopData {
         : Optional.of(new Lineage(ClusterRestore.generationOf(value), ids, updates));
   }
 
-  /** As in {@link Backup.Author}, for the origins of the most recent orders. */
-  static List<String> newestOrders(CommittedState state) throws CommittedState.Outdated {
+  /** As in {@link Backup.Author}. */
+  static List<String> newestChanges(CommittedState state) throws CommittedState.Outdated {
+    List<String> changes = new ArrayList<>(newestOrders(state));
+    NewestRemovals.ofAccess(state).ifPresent(changes::add);
+    return changes;
+  }
+
+  /** For the origins of the most recent orders. */
+  private static List<String> newestOrders(CommittedState state) throws CommittedState.Outdated {
     Map<MemberId, OperationRow> newest = new TreeMap<>();
     for (long upTo = state.sequence(); upTo > 0 && newest.isEmpty(); upTo -= ROWS_AT_ONCE) {
       for (OperationRow row :

@@ -112,7 +112,7 @@ class BackupProcessTest {
     shop.chooseFolder();
     first.awaitOutput("backups have expired");
 
-    asOwner("POST", "/v1/sessions/others", "{\"password\":\"invented words for a test\"}");
+    logOutEverywhere();
     await()
         .atMost(Duration.ofMinutes(1))
         .until(() -> first.output().contains("backed up the changes"));
@@ -230,6 +230,51 @@ class BackupProcessTest {
     chosen.awaitOutput("backed up");
     chosen.kill();
     assertThat(shop.run(8, "--data shop")).contains("The backups are newer");
+  }
+
+  /** U7. */
+  @Test
+  void a_rollback_that_undid_an_erasure_is_noticed_however_many_updates_have_followed()
+      throws Exception {
+    String erased = shop.signUp("Zebedee");
+    shop.chooseFolder();
+    first = shop.takeImage(first);
+    erase(erased);
+    first.kill();
+
+    assertBusyImageStops();
+  }
+
+  /** U7. The image has the same fact from the first logout, so only its turn differs. */
+  @Test
+  void so_is_a_rollback_that_undid_a_removal_of_access() throws Exception {
+    openRestaurant();
+    logOutEverywhere();
+    shop.chooseFolder();
+    first = shop.takeImage(first);
+    logOutEverywhere();
+    shop.drill();
+    first.kill();
+
+    assertBusyImageStops();
+  }
+
+  /** While the storage is down, the image makes more updates than it has lost. */
+  private void assertBusyImageStops() throws Exception {
+    Files.move(folder.resolve("backups"), folder.resolve("unmounted"));
+    Running rolledBack = shop.start("image");
+    for (int months = 21; months <= 120; months++) {
+      shop.call("PUT", "/v1/settings", "{\"retentionMonths\":" + months + "}");
+    }
+    rolledBack.kill();
+    Files.move(folder.resolve("unmounted"), folder.resolve("backups"));
+
+    assertThat(shop.run(8, "--data image")).contains("lacks other changes");
+  }
+
+  private void logOutEverywhere() throws Exception {
+    String password = "{\"password\":\"invented words for a test\"}";
+    session = asOwner("POST", "/v1/sessions/others", password).path("session").asText();
   }
 
   /** Returns an order, with a gap for its note. */

@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * U7: compares a machine's data with its shop's backups. That shows a disk that was rolled back,
- * and a clone. Both reuse the member's update numbers, so the comparison goes by the newest orders
- * of each backup. Not thread-safe.
+ * and a clone. Both reuse the member's update numbers, so the comparison goes by the newest orders,
+ * erasures and removals of access of each backup. Not thread-safe.
  */
 public final class RollbackCheck {
-  /** In place of an order, for a disk from before the kit was revoked. */
+  /** In place of a change, for a disk from before the kit was revoked. */
   private static final String NEW_KEY = "key";
 
   /** The newest backup may be followed by some that have failed. */
@@ -45,7 +45,7 @@ public final class RollbackCheck {
       Lineage shop,
       String member,
       List<String> peers,
-      Predicate<String> hasOrder,
+      Predicate<String> hasChange,
       boolean isUsed) {}
 
   private final Deque<Label> sent = new ArrayDeque<>();
@@ -68,8 +68,8 @@ public final class RollbackCheck {
     missing =
         Stream.concat(
                 Stream.concat(Stream.of(me.member), me.peers.stream())
-                    .flatMap(member -> ordersOf(newest.get(member)).stream())
-                    .filter(me.hasOrder.negate()),
+                    .flatMap(member -> changesOf(newest.get(member)).stream())
+                    .filter(me.hasChange.negate()),
                 isRevoked ? Stream.of(NEW_KEY) : Stream.empty())
             .toList();
     Result behind = isRevoked ? Result.REVOKED : Result.BEHIND;
@@ -90,7 +90,7 @@ public final class RollbackCheck {
     // What only a silent machine has backed up may be on the other side of a partition.
     boolean waits =
         isRevoked
-            || ordersOf(mine).stream().anyMatch(missing::contains)
+            || changesOf(mine).stream().anyMatch(missing::contains)
             || (hearsAll && !missing.isEmpty());
     return waits ? Result.CATCHING_UP : Result.CURRENT;
   }
@@ -143,7 +143,7 @@ public final class RollbackCheck {
         && (backup.member().isEmpty() || backup.member().equals(me.member));
   }
 
-  private static List<String> ordersOf(@Nullable Label label) {
+  private static List<String> changesOf(@Nullable Label label) {
     return label == null ? List.of() : label.newestChanges();
   }
 

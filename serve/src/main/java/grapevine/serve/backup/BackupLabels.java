@@ -75,7 +75,7 @@ final class BackupLabels {
                     shop.claiming(standing.generation()),
                     String.join("", isMe.getOrDefault(true, List.of())),
                     isMe.getOrDefault(false, List.of()),
-                    order -> states.newest(newest -> ShopData.hasOrder(newest, order)),
+                    change -> states.newest(newest -> ShopData.hasChange(newest, change)),
                     replica.updatesOfFrontEnds().getAsLong() > 0));
   }
 }

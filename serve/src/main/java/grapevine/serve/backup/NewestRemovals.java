@@ -3,15 +3,18 @@ package grapevine.serve.backup;
 import grapevine.common.Hash128;
 import grapevine.ordering.IndexKeys;
 import grapevine.ordering.OperationKind;
+import grapevine.ordering.erasure.Erasure;
 import grapevine.ordering.grants.Removal;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Names the newest entries of the erasure list, for the label of a backup. */
@@ -20,6 +23,24 @@ final class NewestRemovals {
   private static final int PAGE = 100;
 
   private NewestRemovals() {}
+
+  /**
+   * The call ids of the facts of two erasures: the one with the latest date, and the one that has
+   * changed last. A wrong clock can mislead the first, and an erasure that has waited the second.
+   * Retention does not count, because a clone or a rolled-back machine works it out by itself.
+   */
+  static List<String> ofPeople(CommittedState state) throws CommittedState.Outdated {
+    List<OperationRow> rows =
+        newest(Erasure.ALL, row -> erasureIn(row).scope().beforeMillis() == null, PAGE, state);
+    return Stream.concat(
+            rows.stream()
+                .max(Comparator.comparingLong(row -> erasureIn(row).askedAtMillis()))
+                .stream(),
+            rows.stream().limit(1))
+        .map(row -> Hash128.of(row.callId()).hex())
+        .distinct()
+        .toList();
+  }
 
   /** The call id of its fact and its turn, because a later removal can replace the same fact. */
   static Optional<String> ofAccess(CommittedState state) throws CommittedState.Outdated {
@@ -33,8 +54,12 @@ final class NewestRemovals {
     return removal.kind() == Removal.Kind.CUSTOMER_BLOCK && removal.remains() == null;
   }
 
-  private static Removal removalIn(OperationRow row) {
+  static Removal removalIn(OperationRow row) {
     return Fact.read(row, Removal.Stored.class).removal();
+  }
+
+  private static Erasure erasureIn(OperationRow row) {
+    return Fact.read(row, Erasure.class);
   }
 
   /** The wanted facts of the first page that has any, the one that was written last first. */

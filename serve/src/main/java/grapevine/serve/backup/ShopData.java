@@ -22,6 +22,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Reads a shop's database for the backups. */
 final class ShopData {
@@ -29,6 +31,10 @@ final class ShopData {
   private static final Comparator<Member> FOUNDER_FIRST =
       Comparator.<Member>comparingInt(member -> MachineSettings.numberOf(member.id().name()))
           .thenComparingLong(Member::since);
+
+  /** Only a removal of access has a turn. */
+  private static final Pattern CHANGE =
+      Pattern.compile("(?<callId>[0-9a-f]{32})(?:@(?<turn>[0-9]{1,18}))?");
 
   private static final int ROWS_AT_ONCE = 500;
 
@@ -62,6 +68,7 @@ final class ShopData {
   /** As in {@link Backup.Author}. */
   static List<String> newestChanges(CommittedState state) throws CommittedState.Outdated {
     List<String> changes = new ArrayList<>(newestOrders(state));
+    changes.addAll(NewestRemovals.ofPeople(state));
     NewestRemovals.ofAccess(state).ifPresent(changes::add);
     return changes;
   }
@@ -81,9 +88,16 @@ final class ShopData {
     return newest.values().stream().map(row -> Hash128.of(row.callId()).hex()).toList();
   }
 
-  /** A tag that is no call id was not written by a shop, and so names nothing that it lacks. */
-  static boolean hasOrder(CommittedState state, String callId) throws CommittedState.Outdated {
-    return !callId.matches("[0-9a-f]{32}")
-        || state.row(Hash128.ofHex(callId).toCallId()).isPresent();
+  /** A name of another form was not written by a shop, and so names nothing that it lacks. */
+  static boolean hasChange(CommittedState state, String name) throws CommittedState.Outdated {
+    Matcher parts = CHANGE.matcher(name);
+    if (!parts.matches()) {
+      return true;
+    }
+    String turn = parts.group("turn");
+    return state
+        .row(Hash128.ofHex(parts.group("callId")).toCallId())
+        .filter(row -> turn == null || NewestRemovals.removalIn(row).turn() >= Long.parseLong(turn))
+        .isPresent();
   }
 }

@@ -93,15 +93,13 @@ record BackupIncidents(SeededRandom random, BackupWorld world, BiConsumer<Event,
             .isPresent();
   }
 
-  /** A label names only the newest order, so the model lets an order follow each erasure. */
   private boolean erase(SimulatedShop shop) {
     if (!shop.isWhole(world.seconds)) {
       return false;
     }
     shop.gossip(world.seconds);
     shop.erasureTurn++;
-    ShopContent erased =
-        shop.servers.get(0).content.withOrder(1, world.orders++).erasing(world.people++);
+    ShopContent erased = shop.servers.get(0).content.plus(1).erasing(world.people++);
     shop.servers.forEach(server -> server.content = erased);
     return true;
   }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * What a database holds.
@@ -15,6 +16,8 @@ import java.util.stream.IntStream;
  * @param erased a bit for each person
  */
 record ShopContent(BigInteger orders, List<Integer> newest, long others, BigInteger erased) {
+  private static final String ERASURE = "erasure ";
+
   static final ShopContent EMPTY =
       new ShopContent(
           BigInteger.ZERO, Collections.nCopies(SimulatedShop.MACHINES_MAX, -1), 0, BigInteger.ZERO);
@@ -29,16 +32,21 @@ record ShopContent(BigInteger orders, List<Integer> newest, long others, BigInte
     return new ShopContent(orders.setBit(number), later, others, erased);
   }
 
-  List<String> newestOrders() {
-    return newest.stream().filter(number -> number >= 0).map(String::valueOf).toList();
+  List<String> newestChanges() {
+    return Stream.concat(
+            newest.stream().filter(number -> number >= 0).map(String::valueOf),
+            erased.signum() == 0 ? Stream.empty() : Stream.of(ERASURE + (erased.bitLength() - 1)))
+        .toList();
   }
 
   ShopContent plus(int otherUpdates) {
     return new ShopContent(orders, newest, others + otherUpdates, erased);
   }
 
-  boolean hasOrder(String number) {
-    return orders.testBit(Integer.parseInt(number));
+  boolean hasChange(String name) {
+    return name.startsWith(ERASURE)
+        ? erased.testBit(Integer.parseInt(name.substring(ERASURE.length())))
+        : orders.testBit(Integer.parseInt(name));
   }
 
   ShopContent erasing(int person) {
@@ -67,6 +75,7 @@ record ShopContent(BigInteger orders, List<Integer> newest, long others, BigInte
   }
 
   boolean covers(ShopContent other) {
-    return orders.equals(other.orders) || other.orders.andNot(orders).signum() == 0;
+    return (orders.equals(other.orders) || other.orders.andNot(orders).signum() == 0)
+        && hasErasuresOf(other);
   }
 }

@@ -138,7 +138,7 @@ final class SimulatedServer {
             .toList();
     RollbackCheck.Result result =
         rollback.compare(
-            new RollbackCheck.Machine(lineage(), member(), peers, content::hasOrder, isUsed),
+            new RollbackCheck.Machine(lineage(), member(), peers, content::hasChange, isUsed),
             all,
             List.of(),
             missingAtPeers);
@@ -167,7 +167,7 @@ final class SimulatedServer {
             lineage().generationIn(all, shop.servers.size() == 1),
             content.updates(),
             runClock.read(now(seconds).nanos()),
-            new Backup.Author(member(), lineage().number(), content.newestOrders()));
+            new Backup.Author(member(), lineage().number(), content.newestChanges()));
     rollback.remember(label);
     return label;
   }

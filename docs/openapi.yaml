@@ -14004,7 +14004,7 @@ components:
       properties:
         code: {type: string, description: 'Stable, such as BACKUP_FAILED. docs/operations/monitoring.md lists them, and later releases add more'}
         severity: {type: string, enum: [SERIOUS, WARNING]}
-        subject: {type: string, description: 'Tells problems with the same code apart: a machine, a host name, or the id of a restaurant or an account'}
+        subject: {type: string, description: 'Tells problems with the same code apart: a machine, a host name, a destination, or the id of a restaurant or an account'}
         machine: {type: string, description: 'The machine that reports it, unless all can see it'}
         since: {type: string, format: date-time}
         message: {type: string}

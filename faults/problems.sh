@@ -10,7 +10,8 @@ here=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
 
 readonly parts=(destinations machines delays) appear_seconds_max=60 listener_port=8099
 asked=1 # the host whose doctor is asked
-faults='[.problems[] | select(.code != "NO_SECOND_FACTOR")]' # the operator of these scripts has only a password
+# The operator of these scripts has only a password, and leaves the backups at a former destination.
+faults='[.problems[] | select(.code != "NO_SECOND_FACTOR" and .code != "OLD_BACKUPS_REMAIN")]'
 failures=0 damaged='' due=''
 
 usage() {

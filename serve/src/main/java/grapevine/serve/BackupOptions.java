@@ -30,10 +30,17 @@ final class BackupOptions {
       description = "write the emergency kit, which a restore needs")
   private @Nullable Path kit;
 
-  static final Set<String> NAMES = Set.of("--backup-to", "--save-kit", "--data");
+  @Option(
+      names = "--old-backups-deleted",
+      paramLabel = "WHERE",
+      description = "confirm that you have deleted the backups at a former destination")
+  private @Nullable String emptied;
+
+  static final Set<String> NAMES =
+      Set.of("--backup-to", "--save-kit", "--old-backups-deleted", "--data");
 
   boolean isAnyGiven() {
-    return destination != null || kit != null;
+    return destination != null || kit != null || emptied != null;
   }
 
   /**
@@ -49,6 +56,9 @@ final class BackupOptions {
     try {
       if (destination != null) {
         choose(api, dataOption);
+      }
+      if (emptied != null) {
+        confirmDeleted(api);
       }
       if (kit != null) {
         requireFolderOf(kit);
@@ -93,6 +103,14 @@ final class BackupOptions {
           "A restore needs the emergency kit. Save it now: grapevine serve --save-kit kit.txt"
               + dataOption);
     }
+  }
+
+  private void confirmDeleted(LocalApi api) throws IOException {
+    OfficeCall.BackupEdit where = new OfficeCall.BackupEdit(emptied, null, null, null, null);
+    api.office(
+        new OfficeCall(OfficeCall.Kind.OLD_BACKUPS_DELETED, null, where, null, null),
+        OfficeService.Backups.class);
+    System.out.println("The shop no longer lists the backups at " + emptied + ".");
   }
 
   private String sshHint(LocalApi api) throws IOException {

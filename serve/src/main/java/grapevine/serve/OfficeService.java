@@ -126,6 +126,8 @@ final class OfficeService {
         case BACKUPS -> backups(language);
         case REVOKE_KIT -> backups(keys.replaceKey(call.by()), language);
         case OPERATORS -> operators();
+        case OLD_BACKUPS_DELETED ->
+            confirmDeleted(Objects.requireNonNull(call.backups()), language);
         case DRILL -> drill(language);
         case SET_PING, SET_BACKUPS, DECLINE_BACKUPS, KIT -> change(call, language);
       };
@@ -197,6 +199,16 @@ final class OfficeService {
       var unused = isStored(before.withBackups(chosen.withKitSaved(true)), call);
     }
     return kit;
+  }
+
+  private Backups confirmDeleted(OfficeCall.BackupEdit edit, Language language) throws IOException {
+    String destination = Objects.requireNonNullElse(edit.destination(), "");
+    if (!backups.remainingElsewhere().contains(destination)) {
+      throw new IOException(
+          "The shop lists no old backups there. Copy the command from 'grapevine doctor'.");
+    }
+    backups.formerDestinations().update(known -> known.withDeleted(destination));
+    return backups(language);
   }
 
   private Backups drill(Language language) throws IOException {

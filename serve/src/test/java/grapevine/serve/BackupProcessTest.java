@@ -119,6 +119,25 @@ class BackupProcessTest {
   }
 
   @Test
+  void backups_at_a_former_destination_are_a_problem_until_the_operator_has_deleted_them()
+      throws Exception {
+    String former = folder.resolve("backups").toString();
+    shop.chooseFolder();
+    shop.run(0, "--data shop --backup-to " + folder.resolve("elsewhere"));
+    shop.drill();
+    assertThat(shop.problems()).contains("OLD_BACKUPS_REMAIN", "--old-backups-deleted " + former);
+
+    shop.run(0, "--data shop --save-kit kit.txt");
+    first.kill();
+    shop.restoreInPlace("");
+    shop.start("shop");
+    assertThat(shop.run(1, "--data shop --old-backups-deleted /typo")).contains("no old backups");
+    assertThat(shop.problems()).contains("OLD_BACKUPS_REMAIN");
+    shop.run(0, "--data shop --old-backups-deleted " + former);
+    assertThat(shop.problems()).doesNotContain("OLD_BACKUPS_REMAIN");
+  }
+
+  @Test
   void a_clean_stop_sends_the_last_changes_to_the_destination() throws Exception {
     shop.chooseFolder();
     first.awaitOutput("backups have expired");

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * machine's answer is the body of the public API's response.
  *
  * @param by the operator's account; null for the cluster's credential
- * @param backups only with {@link Kind#SET_BACKUPS}
+ * @param backups only with {@link Kind#SET_BACKUPS} and {@link Kind#OLD_BACKUPS_DELETED}
  * @param pingUrl only with {@link Kind#SET_PING}; null stops the pings
  * @param language the tag of the reader's language; null, and then not written, for English
  */
@@ -26,6 +26,7 @@ public record OfficeCall(
     BACKUPS,
     SET_BACKUPS,
     DECLINE_BACKUPS,
+    OLD_BACKUPS_DELETED,
     KIT,
     REVOKE_KIT,
     OPERATORS,

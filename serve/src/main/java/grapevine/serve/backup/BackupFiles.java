@@ -78,6 +78,7 @@ record BackupFiles(Path root) {
             MachineSettings.FILE,
             MachineSettings.KEY_FILE,
             CERTIFICATES,
+            FormerDestinationsFile.NAME,
             settings.replicaManager() + "/photos")
         .filter(path -> Files.exists(root.resolve(path)))
         .toList();

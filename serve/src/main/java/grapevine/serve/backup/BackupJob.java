@@ -59,6 +59,7 @@ public final class BackupJob implements PurgeJob.Backups {
   private final RestoreDrill restoreDrill;
   private final StateFile<BackupState> file;
   private final BackupSchedule schedule;
+  private final FormerDestinationsFile formerDestinations;
   private final LocalBackups local;
   private final CountDownLatch lastBackupDone = new CountDownLatch(1);
   private volatile boolean isStopping;
@@ -87,6 +88,7 @@ public final class BackupJob implements PurgeJob.Backups {
     staging = new BackupStaging(data, settings, replica);
     local = new LocalBackups(data, settings, key.revision(), replica, staging);
     restoreDrill = new RestoreDrill(data, replica);
+    formerDestinations = new FormerDestinationsFile(data);
     file = new StateFile<>(data.resolve(FILE), BackupState.class);
     schedule = new BackupSchedule(file.read().orElse(BackupState.first(settings.number(), "", 0)));
   }
@@ -105,6 +107,15 @@ public final class BackupJob implements PurgeJob.Backups {
 
   public GenerationWatch watch() {
     return watch;
+  }
+
+  public FormerDestinationsFile formerDestinations() {
+    return formerDestinations;
+  }
+
+  /** The former destinations that still have backups. */
+  public List<String> remainingElsewhere() {
+    return formerDestinations.get().remaining(schedule.state().destination());
   }
 
   public BackupState state() {
@@ -180,7 +191,9 @@ public final class BackupJob implements PurgeJob.Backups {
       followed = stored;
       prunedRevisions.clear();
       isRepositoryCreated = false;
-      schedule.choose(chosen == null ? "" : chosen.destination(), key.revision() - 1);
+      String destination = chosen == null ? "" : chosen.destination();
+      formerDestinations.update(known -> known.afterChoice(schedule.state(), destination));
+      schedule.choose(destination, key.revision() - 1);
       file.write(schedule.state());
     }
     working.lockInterruptibly();

@@ -121,6 +121,11 @@ public record RestoredShop(
     copyCertificates(
         files.root().resolve(BackupFiles.CERTIFICATES),
         target.path().resolve(BackupFiles.CERTIFICATES));
+    Path former = files.root().resolve(FormerDestinationsFile.NAME);
+    if (Files.exists(former)) {
+      DurableFiles.write(
+          target.path().resolve(FormerDestinationsFile.NAME), Files.readAllBytes(former));
+    }
     return new RestoredShop(
         target,
         settings,

@@ -76,6 +76,19 @@ final class BackupProblems {
     return found;
   }
 
+  static Problem ofFormerDestination(String destination) {
+    return Problem.Code.OLD_BACKUPS_REMAIN
+        .serious(
+            Phrase.of(
+                "{{destination}} still has old backups. They no longer expire, and miss later erasures.",
+                Map.of("destination", destination)),
+            Phrase.of(
+                "Delete them when you no longer need them, and then confirm that on the server: {{command}}",
+                Map.of("command", "grapevine serve --old-backups-deleted " + destination)))
+        .asWarning()
+        .about(destination);
+  }
+
   private static Problem ofRevocation(@Nullable Phrase failure, boolean isKitSaved) {
     Phrase message = Phrase.of("A revoked kit still opens the old backups.");
     if (failure != null) {

@@ -2,8 +2,10 @@ package grapevine.serve.problems;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import grapevine.common.upkeep.BackupState;
+import grapevine.common.upkeep.FormerDestinations;
 import grapevine.replica.endpoint.MachineEndpoint;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one machine tells the others every few seconds.
@@ -12,6 +14,7 @@ import java.util.List;
  * @param problems those that only it can see
  * @param restarting whether it is about to restart itself
  * @param missing what the backups have and it lacks
+ * @param formerDestinations null from a machine that does not keep them
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record MachineReport(
@@ -23,7 +26,8 @@ public record MachineReport(
     List<AlertSchedule.Notice> notices,
     BackupState backups,
     boolean restarting,
-    List<String> missing) {
+    List<String> missing,
+    @Nullable FormerDestinations formerDestinations) {
   public static final String PATH = MachineEndpoint.PREFIX + "report";
 
   String label() {

@@ -156,7 +156,8 @@ public final class ProblemMonitor {
         schedule.notices(),
         backups.state(),
         upgrade.restart().isAnnounced(),
-        backups.watch().missing());
+        backups.watch().missing(),
+        backups.formerDestinations().get());
   }
 
   /** How many email addresses and devices get alerts. */
@@ -205,6 +206,9 @@ public final class ProblemMonitor {
           .forEach(member -> ask(member).ifPresent(heard::add));
       peers = heard;
       heard.forEach(peer -> schedule.merge(peer.report.notices()));
+      heard.stream()
+          .flatMap(peer -> Stream.ofNullable(peer.report.formerDestinations()))
+          .forEach(theirs -> backups.formerDestinations().update(theirs::merge));
       backups.watch().heard(heard.stream().map(peer -> peer.report.missing()).toList());
       // Links open within seconds of a start. Until then, silence says nothing.
       if (heard.size() == others(members.get()).count() || upNanos() > PAUSE.toNanos()) {
@@ -281,6 +285,9 @@ public final class ProblemMonitor {
             isOneMachine,
             host.data,
             nowMillis));
+    backups.remainingElsewhere().stream()
+        .map(BackupProblems::ofFormerDestination)
+        .forEach(found::add);
     found.addAll(states.newest(state -> ShopProblems.in(state, nowMillis, starts.keySet())));
     found.addAll(states.newest(SecondFactorProblems::in));
     if (replica.level().agreed() >= replica.level().wanted()

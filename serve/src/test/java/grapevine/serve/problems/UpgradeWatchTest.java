@@ -72,6 +72,7 @@ class UpgradeWatchTest {
         List.of(),
         BackupState.first(2, "", 0),
         false,
-        List.of());
+        List.of(),
+        null);
   }
 }

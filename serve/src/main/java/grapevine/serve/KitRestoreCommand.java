@@ -155,6 +155,8 @@ final class KitRestoreCommand extends ShopCommand {
       throws BackupFailure, IOException, InterruptedException {
     ShopDirectory directory = directory();
     requireEmpty(directory);
+    ShopDirectory replaced = isCopy ? null : source.localShop();
+    requireStopped(replaced);
     String install = !isCopy && SystemdService.needsInstall() ? " --install" : "";
     String start = Programs.grapevine() + " serve" + install + dataOption();
     Consumer<String> progress = System.out::println;
@@ -168,6 +170,9 @@ final class KitRestoreCommand extends ShopCommand {
       RestoredShop shop = restore.run(wanted, Instant.now());
       if (isCopy) {
         return keepAsCopy(shop, start);
+      }
+      if (replaced != null) {
+        keepStopped(replaced);
       }
       Standing standing =
           restore.hasFallenBack() ? new Standing(Standing.Kind.UNCONFIRMED, 0) : Standing.REAL;
@@ -196,7 +201,7 @@ final class KitRestoreCommand extends ShopCommand {
         printDnsStep(shop);
       } else {
         System.out.printf(
-            "Never start the old shop again, on any of its machines. Delete %s once this one works, because erasures do not reach it.%n",
+            "Never start the old shop again. If it had other machines, erase them. Delete %s once this one works, because erasures do not reach it.%n",
             localShop);
       }
     }
@@ -234,6 +239,31 @@ final class KitRestoreCommand extends ShopCommand {
           "WARNING: That has failed. "
               + e.reason()
               + " Keep the old server switched off until this one has made a backup.");
+    }
+  }
+
+  private static void requireStopped(@Nullable ShopDirectory old) throws IOException {
+    // The check opens the lock for writing, and nothing runs in a directory that is read-only.
+    if (old != null && Files.isWritable(old.path()) && old.isInUse()) {
+      throw new ServeFailure(
+          "The shop in %s is still running. Stop it on all its machines first, or restore with --copy."
+              .formatted(old));
+    }
+  }
+
+  /** No destination can tell the old shop of this restore, so its directory has to. */
+  private static void keepStopped(ShopDirectory old) throws IOException {
+    requireStopped(old);
+    try {
+      Standing standing = Standing.of(old.path());
+      if (standing.kind() == Standing.Kind.REAL) {
+        new Standing(Standing.Kind.REPLACED_LOCALLY, standing.generation()).saveIn(old.path());
+      }
+    } catch (IOException e) {
+      // A full or read-only disk must not keep the restored shop closed.
+      System.out.printf(
+          "WARNING: %s cannot be marked as replaced, so nothing stops it from starting again: %s%n",
+          old, e);
     }
   }
 

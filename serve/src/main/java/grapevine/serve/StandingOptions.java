@@ -58,6 +58,12 @@ final class StandingOptions {
                     "A restore on another machine has replaced this server, so it stays stopped. It calls nobody, and makes no backups. List the orders that only it has with 'grapevine serve --lost-orders%s', and then erase it. If this server should be the shop after all, run 'grapevine serve --take-over%1$s', which loses all changes on the other one, also its erasures."
                         .formatted(dataOption),
                     ExitCode.RETIRED));
+        case REPLACED_LOCALLY ->
+            Optional.of(
+                new Obstacle(
+                    "A restore from its local backups has replaced this directory, so it stays stopped. Delete it once the restored shop works. If the restore was a mistake, stop the restored shop, delete its directory, and run 'grapevine serve --take-over%s'."
+                        .formatted(dataOption),
+                    ExitCode.RETIRED));
         case BEHIND ->
             Optional.of(
                 new Obstacle(

@@ -138,6 +138,20 @@ class BackupProcessTest {
   }
 
   @Test
+  void the_source_of_a_local_restore_must_be_stopped_and_stays_so_until_it_takes_over()
+      throws Exception {
+    stopCleanly(first);
+    shop.run(0, "restore --local shop --copy --data copy");
+    Running second = shop.start("shop");
+    assertThat(shop.run(1, "restore --local shop --data new")).contains("is still running");
+    second.kill();
+
+    shop.run(0, "restore --local shop --data new");
+    assertThat(shop.run(8, "--data shop")).contains("A restore from its local backups");
+    shop.start("shop", "--take-over");
+  }
+
+  @Test
   void a_clean_stop_sends_the_last_changes_to_the_destination() throws Exception {
     shop.chooseFolder();
     first.awaitOutput("backups have expired");

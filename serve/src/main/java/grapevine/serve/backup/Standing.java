@@ -25,6 +25,8 @@ public record Standing(Kind kind, long generation) {
     REAL,
     /** A restore on another machine has replaced it. */
     REPLACED,
+    /** A restore from its own local backups has replaced it. */
+    REPLACED_LOCALLY,
     /** Its backups have changes that it lacks, because it was rolled back or is a clone. */
     BEHIND,
     /** The same, and it is from before the kit was revoked, so it must never take over. */

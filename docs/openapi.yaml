@@ -9855,7 +9855,7 @@ components:
         description: {type: [string, 'null'], maxLength: 1000}
         address: {type: [string, 'null'], maxLength: 500}
         phone: {type: [string, 'null'], maxLength: 100}
-        email: {type: [string, 'null'], maxLength: 508, description: The Reply-To address of emails about orders. It is public}
+        email: {type: [string, 'null'], maxLength: 508, description: Where customers write about their orders. It is public. It is the Reply-To of emails only if an operator owns the restaurant}
         customerPhoneOptional: {type: [boolean, 'null'],
           description: 'The checkout page requires a phone number for a delivery, unless this is true. The API never requires one'}
         postcode: {type: [string, 'null'], maxLength: 100}

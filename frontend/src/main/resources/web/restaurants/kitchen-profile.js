@@ -93,7 +93,7 @@ function said(profile) {
   const phone = field(t('Phone (optional)'), {id: 'phone', type: 'tel', value: profile.phone ?? '', autocomplete: 'tel'},
     t('Customers can call this number to ask about allergens.'));
   const email = field(t('Email (optional)'), {id: 'reply-to', value: profile.email ?? '', inputmode: 'email', autocomplete: 'email', autocapitalize: 'none', spellcheck: 'false'},
-    t('Replies to emails about orders go to this address. Anybody can see it.'));
+    t('Customers write to this address about their orders. Anybody can see it.'));
   const street = field(t('Address (optional)'), {id: 'address', value: profile.address ?? '', autocomplete: 'street-address'}, isPostcodeFirst && LINE1_HINT);
   const description = field(t('Description (optional)'), {tag: 'textarea', id: 'description', value: profile.description ?? '', rows: 3});
   const delivery = checkbox(t('We deliver'), {id: 'delivery', checked: profile.delivery});

@@ -35,12 +35,21 @@ record MailComposer(
     Translator translator) {
 
   /**
+   * How a customer writes to the restaurant. An answer can quote the mail's secret links, so it
+   * goes only to the operator's own restaurant. Any other gets a new mail.
+   *
+   * @param email null if the restaurant has stated none
+   */
+  record RestaurantAddress(String email, boolean isOperators) {
+    String replyTo() {
+      return isOperators ? email : null;
+    }
+  }
+
+  /**
    * @param changes as in {@link OrderChangeText}
    * @param quotes whether the mail may have the restaurant's own words: its name, its phone, its
-   *     dishes and its reason. Without them, somebody can choose no text but {@code replyTo}
-   * @param replyTo the restaurant's address; null if it has stated none. An answer can quote the
-   *     links. The order's link shows nothing that the restaurant lacks, and no link opens an
-   *     account
+   *     dishes and its reason. Without them, nobody else can choose any text
    */
   Mail ofOrder(
       Notification notification,
@@ -48,7 +57,7 @@ record MailComposer(
       OrderStatusText news,
       List<String> changes,
       boolean quotes,
-      String replyTo) {
+      RestaurantAddress address) {
     NotificationType notificationType = notification.occasion();
     String name = quotes ? TextCleaner.plain(news.restaurantName()) : host(settings);
     Map<String, String> order = Map.of("number", news.receipt().number(), "restaurant", name);
@@ -79,6 +88,7 @@ record MailComposer(
       String phone = TextCleaner.plain(news.phone());
       parts.add(translator.text("Call the restaurant: {{phone}}", Map.of("phone", phone)));
     }
+    whereToWrite(address, quotes).ifPresent(parts::add);
     if (notificationType == NotificationType.PLACED
         || notificationType == NotificationType.CHANGED
         || notificationType == NotificationType.SHORTENED) {
@@ -93,24 +103,30 @@ record MailComposer(
       parts.add(invitation + "\n" + confirmLink());
     }
     return stoppable(
-        name, TestOrders.label(now, subject(notificationType, order), translator), parts, replyTo);
+        name,
+        TestOrders.label(now, subject(notificationType, order), translator),
+        parts,
+        address.replyTo());
   }
 
   /** It has no link, because the order has no receipt to show. */
-  Mail ofUnpaid(Order unpaid, boolean quotes, String replyTo) {
+  Mail ofUnpaid(Order unpaid, boolean quotes, RestaurantAddress address) {
     String name = quotes ? TextCleaner.plain(unpaid.restaurantName()) : host(settings);
     Map<String, String> order = Map.of("number", OrderNumber.of(unpaid.id()), "restaurant", name);
+    List<String> parts = new ArrayList<>();
+    parts.add(
+        translator.text(
+            "Your order {{number}} at {{restaurant}} was not paid in time, so it was not placed, and the food will not come. You are welcome to order again.",
+            order));
+    whereToWrite(address, quotes).ifPresent(parts::add);
     return stoppable(
         name,
         TestOrders.label(
             unpaid,
             translator.text("Your order {{number}} was not paid in time", order),
             translator),
-        List.of(
-            translator.text(
-                "Your order {{number}} at {{restaurant}} was not paid in time, so it was not placed, and the food will not come. You are welcome to order again.",
-                order)),
-        replyTo);
+        parts,
+        address.replyTo());
   }
 
   /** For the owner of a restaurant whose kitchen is absent. */
@@ -255,6 +271,13 @@ record MailComposer(
                       "An operator of {{site}} sent this test email. Sending email works.", at)),
               null);
     };
+  }
+
+  private Optional<String> whereToWrite(RestaurantAddress address, boolean quotes) {
+    return Optional.ofNullable(address.email())
+        .filter(any -> quotes && address.replyTo() == null)
+        .map(
+            email -> translator.text("Write to the restaurant: {{email}}", Map.of("email", email)));
   }
 
   private Map<String, String> account(String site) {

@@ -182,18 +182,21 @@ public record MailPerformer(MailSender sender, MailTokensAndHashes keys, boolean
     }
     Translator translator = Translator.of(facts.region(), due.get().language());
     Order order = due.get().order();
-    boolean quotes = isConfirmed || reader.isOperators(order.restaurantId());
+    boolean isOperators = reader.isOperators(order.restaurantId());
+    boolean quotes = isConfirmed || isOperators;
     MailComposer writer = new MailComposer(action, facts.settings(), recipient, keys, translator);
-    String replyTo =
-        reader.profile(order.restaurantId()).map(RestaurantProfile::email).orElse(null);
+    MailComposer.RestaurantAddress address =
+        new MailComposer.RestaurantAddress(
+            reader.profile(order.restaurantId()).map(RestaurantProfile::email).orElse(null),
+            isOperators);
     if (notification.occasion() == NotificationType.UNPAID) {
-      return new Draft(null, writer.ofUnpaid(order, quotes, replyTo), to);
+      return new Draft(null, writer.ofUnpaid(order, quotes, address), to);
     }
     OrderStatusText news = reader.news(notification.orderId(), translator).orElseThrow();
     List<String> changes =
         new OrderChangeText(order, due.get().account(), translator, quotes, isConfirmed)
             .of(notification);
-    return new Draft(null, writer.ofOrder(notification, order, news, changes, quotes, replyTo), to);
+    return new Draft(null, writer.ofOrder(notification, order, news, changes, quotes, address), to);
   }
 
   /** Empty if the limits have let this task through. */

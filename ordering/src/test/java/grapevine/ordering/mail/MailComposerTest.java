@@ -175,7 +175,13 @@ class MailComposerTest {
             "0123",
             translator);
     return composer(translator)
-        .ofOrder(notification(occasion), order, news, List.of(), quotes, null);
+        .ofOrder(
+            notification(occasion),
+            order,
+            news,
+            List.of(),
+            quotes,
+            new MailComposer.RestaurantAddress(null, false));
   }
 
   private static MailComposer composer(Translator translator) {

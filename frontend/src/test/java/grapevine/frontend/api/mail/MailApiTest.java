@@ -353,21 +353,40 @@ class MailApiTest extends MailFixture {
   }
 
   @Test
-  void an_answer_to_a_mail_about_an_order_goes_to_the_restaurant_while_it_has_an_address() {
+  void an_answer_cannot_quote_the_links_to_a_restaurant_that_is_not_the_operators() {
+    done(takeaway.owner().put(takeaway.path() + "/profile", body("oak@example.net")));
+    String order = takeaway.place(guest(ANN));
+    Mail placed = next();
+    assertThat(placed.replyTo()).isNull();
+    assertThat(placed.text()).doesNotContain("oak@example.net");
+
+    done(confirm(secretIn(placed, "confirm"), null));
+    reject(order);
+
+    Mail refused = next();
+    assertThat(refused.replyTo()).isNull();
+    assertThat(refused.text()).contains("Write to the restaurant: oak@example.net");
+  }
+
+  @Test
+  void
+      an_answer_to_a_mail_about_an_order_goes_to_the_operators_restaurant_while_it_has_an_address() {
     String profile = takeaway.path() + "/profile";
     assertThat(takeaway.owner().put(profile, body("oak.example.net")).text("pointer"))
         .isEqualTo("/email");
     assertThat(takeaway.owner().put(profile, body("Oak <Oak@Example.net>")).text("email"))
         .isEqualTo("oak@example.net");
     done(takeaway.owner().put(profile, "{'phone':'0191 498 0000'}"));
+    takeaway.operator();
+    frontEnd.cluster().give(takeaway.id(), "boss");
     Person ann = guest(ANN);
 
-    String order = takeaway.place(ann);
+    takeaway.place(ann);
     assertThat(next().replyTo()).isEqualTo("oak@example.net");
     done(ask(ann, ANN));
     assertThat(next().replyTo()).isNull();
-    done(takeaway.owner().put(profile, body("")));
-    reject(order);
+    done(takeaway.operator().put(profile, body("")));
+    takeaway.place(ann);
     assertThat(next().replyTo()).isNull();
   }
 

@@ -48,6 +48,10 @@ public record MailPerformer(MailSender sender, MailTokensAndHashes keys, boolean
   private static final long GOSSIP_MILLIS_MAX = 60_000;
   private static final long LOOK_AGAIN_MILLIS = 3_000;
 
+  /** It is stored, and {@link MailReader#droppedAsLate} looks for it. */
+  static final String LATE =
+      "Not sent: it was over twelve hours late, because of an outage, a restore or a wrong clock.";
+
   private static final String STALE = "Not sent: it is out of date, or the address was changed.";
 
   /**
@@ -95,10 +99,12 @@ public record MailPerformer(MailSender sender, MailTokensAndHashes keys, boolean
     if (!reader.facts().settings().sendsMail()) {
       return Draft.dropped("Not sent: mail is switched off.");
     }
-    if (nowMillis - action.wantedAtMillis() > AGE_MILLIS_MAX) {
-      return Draft.dropped(STALE);
-    }
     Optional<AccountMailKind> kind = AccountMailKind.in(action.task());
+    // A warning may be all that tells a person of a thief, so it is never too late.
+    if (nowMillis - action.wantedAtMillis() > AGE_MILLIS_MAX
+        && kind.filter(AccountMailKind::isWarning).isEmpty()) {
+      return Draft.dropped(LATE);
+    }
     return kind.isPresent()
         ? ofAccount(action, kind.get(), reader, nowMillis)
         : ofOrder(action, reader, nowMillis);

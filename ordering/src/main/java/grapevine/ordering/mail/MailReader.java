@@ -51,6 +51,15 @@ public record MailReader(FactReader facts, ReceiptReader receipts) {
             new RestaurantReader(state.uncached(), new RestaurantCaches(), catalogue)));
   }
 
+  /** How many of the emails that the office lists were dropped for their age since this time. */
+  public static long droppedAsLate(CommittedState state, long sinceMillis)
+      throws CommittedState.Outdated {
+    return mails(state).stream()
+        .filter(mail -> mail.state() == Action.State.GIVEN_UP && mail.dueAtMillis() >= sinceMillis)
+        .filter(mail -> MailPerformer.LATE.equals(mail.note()))
+        .count();
+  }
+
   public Answer answer(MailQuery<?> query) throws CommittedState.Outdated {
     if (query instanceof MailQuery.GetRecipient get) {
       return new MailQuery.FoundRecipient(
@@ -66,7 +75,7 @@ public record MailReader(FactReader facts, ReceiptReader receipts) {
     if (query instanceof MailQuery.FindAddressHolders find) {
       return holders(find.address());
     }
-    return new MailQuery.FoundMails(mails());
+    return new MailQuery.FoundMails(mails(facts.committed()));
   }
 
   private MailQuery.FoundAddressHolders holders(String address) throws CommittedState.Outdated {
@@ -129,9 +138,8 @@ public record MailReader(FactReader facts, ReceiptReader receipts) {
             .isPresent();
   }
 
-  private List<Action> mails() throws CommittedState.Outdated {
-    return facts
-        .committed()
+  private static List<Action> mails(CommittedState state) throws CommittedState.Outdated {
+    return state
         .newest(
             RowIndex.AUDIENCE,
             IndexKeys.of(Notification.MAIL_SERVER),

@@ -5,6 +5,7 @@ import grapevine.ordering.accounts.FactReader;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.erasure.Erasure;
 import grapevine.ordering.kitchens.KitchenMonitor;
+import grapevine.ordering.mail.MailReader;
 import grapevine.ordering.restaurants.AutoPause;
 import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.state.CommittedState;
@@ -20,6 +21,7 @@ import java.util.Set;
 /** The problems that the replicated state shows. */
 final class ShopProblems {
   private static final Duration ERASURE_MAX = Duration.ofDays(1);
+  private static final Duration DROPPED_MAIL_LISTED = Duration.ofDays(1);
   private static final int RESTAURANTS_MAX = 20;
 
   private ShopProblems() {}
@@ -41,6 +43,14 @@ final class ShopProblems {
           Problem.Code.ERASURE_STUCK.serious(
               "An erasure of personal data has been open for over a day.",
               "See what it waits for in the office, under Settings, Erasures."));
+    }
+    if (MailReader.droppedAsLate(state, nowMillis - DROPPED_MAIL_LISTED.toMillis()) > 0) {
+      found.add(
+          Problem.Code.MAIL_DROPPED
+              .serious(
+                  "Some emails were not sent, because they were over twelve hours late.",
+                  "See which in the office, under Settings, Email, and tell those customers yourself if it still matters.")
+              .asWarning());
     }
     // In a marketplace, a paused restaurant is its owner's affair.
     boolean isOwn =

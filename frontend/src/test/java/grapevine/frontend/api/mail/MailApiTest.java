@@ -316,6 +316,17 @@ class MailApiTest extends MailFixture {
   }
 
   @Test
+  void a_mail_that_is_over_twelve_hours_late_is_dropped_and_the_operator_is_told_why() {
+    done(ask(guest(ANN), ANN));
+    frontEnd.skipMillis(Duration.ofHours(13).toMillis());
+
+    assertThat(sent()).isEmpty();
+    assertThat(mails().at("/0/note").asText()).contains("over twelve hours late");
+    assertThat(droppedAsLateSince(frontEnd.nowMillis() - 60_000)).isEqualTo(1);
+    assertThat(droppedAsLateSince(frontEnd.nowMillis() + 60_000)).isZero();
+  }
+
+  @Test
   void a_refused_address_is_not_tried_again_and_its_person_is_told() {
     answer = new Outcome(Status.NO_MAILBOX, "550 unknown");
     Person ann = guest(ANN);

@@ -11,6 +11,7 @@ import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Takeaway;
 import grapevine.ordering.mail.Mail;
 import grapevine.ordering.mail.MailPerformer;
+import grapevine.ordering.mail.MailReader;
 import grapevine.ordering.mail.MailSender;
 import grapevine.ordering.mail.MailSender.Outcome;
 import grapevine.ordering.mail.MailTokensAndHashes;
@@ -104,6 +105,10 @@ abstract class MailFixture {
     List<Mail> all = List.copyOf(tried);
     tried.clear();
     return all;
+  }
+
+  long droppedAsLateSince(long millis) {
+    return outbox.states().newest(state -> MailReader.droppedAsLate(state, millis));
   }
 
   Mail next() {

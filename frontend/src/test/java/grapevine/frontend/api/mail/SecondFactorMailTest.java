@@ -50,6 +50,14 @@ class SecondFactorMailTest extends MailFixture {
   }
 
   @Test
+  void a_warning_is_sent_however_late_it_is() {
+    done(ann.put(EMAIL, body("thief@example.org")));
+    frontEnd.skipMillis(Duration.ofDays(3).toMillis());
+
+    assertWarned(ANN);
+  }
+
+  @Test
   void a_thief_who_first_changes_or_removes_the_address_cannot_do_so_in_silence() {
     done(ann.put(EMAIL, body("thief@example.org")));
     Mail warning = next();

@@ -49,7 +49,8 @@ copy_files() {
   commit=$(git -C "$root" describe --always --dirty --abbrev=8 --exclude='*' 2>/dev/null) || commit=unknown
   GRAPEVINE_COMMIT=$commit "$tree/lib/grapevine" client --version >"$out/release"
   mv "$out/release" "$tree/lib"
-  cp "$root"/dist/*.md "$root/docs/operations/going-live.md" "$out/THIRD-PARTY.txt" "$tree"
+  "$root/dist/manual.sh" "$tree"
+  cp "$out/THIRD-PARTY.txt" "$tree"
   # Maven makes it only when it is online.
   cp "$out/bom.json" "$tree" || echo "package.sh: the packages lack the list of libraries (bom.json)" >&2
 }
@@ -78,6 +79,7 @@ pack_deb() {
   cp -a "$tree/lib" "$deb/usr/lib/grapevine"
   ln -s ../lib/grapevine/grapevine "$deb/usr/bin/grapevine"
   find "$tree" -maxdepth 1 -type f -exec cp -t "$deb/usr/share/doc/grapevine" {} +
+  cp -R "$tree/docs" "$deb/usr/share/doc/grapevine"
   cp "$root"/dist/systemd/*.service "$systemd"
   cp "$root/dist/systemd/common.conf" "$systemd/grapevine-.service.d"
   cp "$root/dist/systemd/common.conf" "$systemd/grapevine.service.d"

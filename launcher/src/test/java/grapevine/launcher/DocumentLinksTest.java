@@ -36,6 +36,21 @@ class DocumentLinksTest {
     assertThat(broken).isEmpty();
   }
 
+  @Test
+  void a_package_has_every_page_that_going_live_links_to(@TempDir Path folder) throws Exception {
+    Process copy =
+        new ProcessBuilder(PROJECT.resolve("dist/manual.sh").toString(), folder.toString())
+            .redirectErrorStream(true)
+            .start();
+    assertThat(copy.getInputStream()).isEmpty();
+    assertThat(copy.waitFor()).isZero();
+
+    for (String page : List.of("going-live.md", "backup.md", "upgrading.md")) {
+      assertThat(brokenLinks(folder.resolve("docs/operations").resolve(page))).isEmpty();
+    }
+    assertThat(brokenLinks(folder.resolve("README.md"))).noneMatch(link -> link.contains(".md"));
+  }
+
   /** Earlier releases and other sites link to these sections, which are now on other pages. */
   @ParameterizedTest
   @ValueSource(

@@ -1,12 +1,12 @@
 package grapevine.client;
 
 /** Sample answers in the format of the public API v1. */
-final class ApiBodies {
+public final class ApiBodies {
   static final String LINES_MOVED =
       """
       {"code":"ORDER_CHANGED","pointer":"/shown/amendments","detail":"Words for programmers."}""";
 
-  static final String RESTAURANTS =
+  public static final String RESTAURANTS =
       """
       {"items":[{"id":"r-1","name":"Saffron House","cuisines":["indian"],"distanceMetres":420,\
       "openNow":true,"rating":4.5,"reviewCount":12,"deliveryFeePence":199,\
@@ -16,7 +16,7 @@ final class ApiBodies {
       "rating":null,"reviewCount":0,"deliveryFeePence":0,"minimumOrderPence":0,\
       "etaMinutes":[20,30],"source":"catalogue","degraded":false}],"nextCursor":null}""";
 
-  static final String MENU =
+  public static final String MENU =
       """
       {"restaurantId":"r-1","demo":true,"categories":[{"name":"Starters","items":[\
       {"id":"i-1","name":"Onion bhaji","pricePence":425,"diet":["vegan"],"allergens":["mustard"],\
@@ -28,7 +28,7 @@ final class ApiBodies {
       "min":0,"max":2,"choices":[{"id":"rice","name":"Rice","pricePence":250},{"id":"naan",\
       "name":"Naan","pricePence":300}]}]}]}]}""";
 
-  static final String QUOTE =
+  public static final String QUOTE =
       """
       {"lines":[{"itemId":"i-3","name":"Tikka masala","quantity":2,"unitPricePence":1345,\
       "linePence":2690}],"subtotalPence":2690,"discountPence":0,"deliveryFeePence":199,\
@@ -40,7 +40,7 @@ final class ApiBodies {
       "serviceFeePence":99,"tipPence":0,"totalPence":723,"orderable":false,"issues":[\
       {"code":"BELOW_MINIMUM","pointer":"/lines","detail":"Add 5.75 to reach the minimum."}]}""";
 
-  static final String ORDER =
+  public static final String ORDER =
       """
       {"id":"o-77","status":"PLACED","settled":false,"durability":2,"restaurantId":"r-1",\
       "restaurantName":"Saffron House","service":"DELIVERY","lines":[{"itemId":"i-3",\
@@ -61,7 +61,7 @@ final class ApiBodies {
   private ApiBodies() {}
 
   /** The event of {@code /v1/events} that has the whole list of a watch. */
-  static String listEvent(String watch, String order) {
+  public static String listEvent(String watch, String order) {
     return "event: list\ndata: {\"watch\":\"%s\",\"items\":[%s],\"more\":false}\n\n"
         .formatted(watch, order);
   }

@@ -16,6 +16,98 @@ import org.junit.jupiter.api.Test;
 class OrderDialogueTest extends ClientTestBase {
   private static final String TO_REVIEW = "DH1 3LE\n1\n3 2\n1\n1\nc\n";
   private static final String DETAILS = "Ada King\n1 North Road\n\n0191 496 0000\n\n";
+  private static final String ONLY_SAFFRON =
+      ApiBodies.RESTAURANTS.replaceFirst(",\\{\"id\":\"r-2\".*}]", "]");
+  private static final String NONE = "{\"items\":[],\"nextCursor\":null}";
+
+  @Test
+  void a_search_asks_the_front_end_so_that_it_covers_all_pages_and_dishes() throws Exception {
+    enqueue(ONLY_SAFFRON, ApiBodies.RESTAURANTS, ApiBodies.MENU, ONLY_SAFFRON);
+    client.run(url(client.first), "DH1 3LE\npizza\n2\nb\nb\nq\n", "order");
+
+    assertThat(client.out).contains("Restaurants for \"pizza\"");
+    assertThat(requests())
+        .extracting(RecordedRequest::getTarget)
+        .containsExactly(
+            "/v1/restaurants?postcode=DH1%203LE",
+            "/v1/restaurants?postcode=DH1%203LE&q=pizza",
+            "/v1/restaurants/r-2/menu",
+            "/v1/restaurants?postcode=DH1%203LE");
+  }
+
+  @Test
+  void a_near_miss_is_suggested_but_never_chosen() {
+    enqueue(
+        ApiBodies.RESTAURANTS, NONE, ONLY_SAFFRON, ApiBodies.MENU, ONLY_SAFFRON, ApiBodies.MENU);
+    client.run(url(client.first), "DH1 3LE\nsamoso\n1\ntika\nv\nq\n", "order");
+
+    assertThat(client.out)
+        .containsSubsequence(
+            "Did you mean \"samosa\"?",
+            "food > 1",
+            "Did you mean Tikka masala (type 3)?",
+            "The basket is empty.");
+  }
+
+  @Test
+  void a_look_at_another_menu_keeps_the_basket() {
+    enqueue(ApiBodies.RESTAURANTS, ApiBodies.MENU, ApiBodies.MENU, ApiBodies.MENU);
+    client.run(url(client.first), "DH1 3LE\n1\n1 2\nb\n2\nv\nb\n1\nv\nq\n", "order");
+
+    assertThat(client.out)
+        .containsSubsequence(
+            "The basket is empty.", "Your basket here has 2 dishes.", " 1. 2 x Onion bhaji");
+  }
+
+  @Test
+  void the_same_dish_with_the_same_choices_makes_one_line() {
+    enqueue(ApiBodies.RESTAURANTS, ApiBodies.MENU);
+    String input = "DH1 3LE\n1\n3 1\n1\n1,2\n3 2\n1\n2,1\n3 1\n2\n\nv\nq\n";
+    client.run(url(client.first), input, "order");
+
+    assertThat(client.out)
+        .contains("That makes 3.", " 1. 3 x Tikka masala (Mild", " 2. 1 x Tikka masala (Hot)");
+  }
+
+  @Test
+  void choosing_options_again_keeps_the_note() {
+    enqueue(ApiBodies.RESTAURANTS, ApiBodies.MENU);
+    client.run(url(client.first), "DH1 3LE\n1\n3 1\n1\n\nnote 1 dry\no 1\n2\n\nq\n", "order");
+
+    assertThat(client.out).contains("Tikka masala (Hot) \"dry\"");
+  }
+
+  @Test
+  void the_last_question_follows_the_address() {
+    enqueue(ApiBodies.RESTAURANTS, ApiBodies.MENU, ApiBodies.QUOTE);
+    client.run(url(client.first), TO_REVIEW + "\n" + DETAILS + "q\n", "order");
+
+    assertThat(client.out)
+        .contains("to Ada King, 1 North Road, DH1 3LE, 0191 496 0000.\nPlace this order");
+  }
+
+  @Test
+  void no_line_is_left_for_a_narrow_terminal_to_break() {
+    client.width = 40;
+    enqueue(ApiBodies.RESTAURANTS, ApiBodies.MENU.replace("Mains", "Main dishes ".repeat(5)));
+    client.first.enqueue(problem(422, "A_RATHER_LONG_CODE"));
+    client.run(url(client.first), "\nDH1 3LE\n2\n1 1\nc\nq\n", "order");
+
+    assertThat(client.out.lines()).allMatch(line -> line.length() <= 40);
+  }
+
+  @Test
+  void a_real_shop_never_offers_to_play_the_kitchen() {
+    enqueue(ApiBodies.RESTAURANTS, ApiBodies.MENU, ApiBodies.QUOTE, ApiBodies.ORDER);
+    enqueue("{\"demo\":false}");
+    client.first.enqueue(events(ApiBodies.ORDER));
+    client.typed = new TypedAnswers((TO_REVIEW + "\n" + DETAILS + "\nyes").split("\n", -1));
+    client.runFirst("order");
+
+    assertThat(client.out)
+        .contains("Following your order", "You have placed order o-77. Nothing else was ordered.")
+        .doesNotContain("demo", "grapevine kitchen");
+  }
 
   @Test
   void it_leads_from_a_postcode_to_a_followed_order() throws Exception {
@@ -28,7 +120,7 @@ class OrderDialogueTest extends ClientTestBase {
     assertThat(client.out)
         .contains("Saffron House", "Tikka masala", "Heat (choose 1)", "Side (up to 2)")
         .contains("Added 2 x Tikka masala (Mild, Rice).", "\u00a329.88")
-        .contains("Placed: order o-77", "Your order is stored twice.")
+        .contains("Placed: order o-77", "Your order is saved, and has a backup copy.")
         .contains("grapevine show o-77");
     assertThat(client.out.lines()).allMatch(line -> line.length() <= 80);
     RecordedRequest placed = requests().get(3);
@@ -70,7 +162,7 @@ class OrderDialogueTest extends ClientTestBase {
 
   @Test
   void a_cuisine_chooses_a_restaurant_and_a_wrong_quantity_is_explained() {
-    enqueue(ApiBodies.RESTAURANTS, ApiBodies.MENU);
+    enqueue(ApiBodies.RESTAURANTS, ONLY_SAFFRON, ApiBodies.MENU);
     client.run(url(client.first), "DH1 3LE\nindian\ntikka\ncheckout\ntwo\n1\n1\nq\n", "order");
 
     assertThat(client.out)
@@ -225,17 +317,18 @@ class OrderDialogueTest extends ClientTestBase {
 
     assertThat(client.out.replaceAll("\\s+", " "))
         .containsOnlyOnce("ACCEPTED, ready at 18:25")
-        .contains("PLACED ACCEPTED, ready at 18:25 COMPLETED To see it again:");
+        .contains("PLACED ACCEPTED, ready at 18:25 COMPLETED. Delivered. To see it again:");
   }
 
   @Test
   void names_and_parts_of_names_work_like_numbers() throws Exception {
-    enqueue(ApiBodies.RESTAURANTS, ApiBodies.MENU, ApiBodies.QUOTE);
+    enqueue(ApiBodies.RESTAURANTS, ONLY_SAFFRON, ApiBodies.MENU, ApiBodies.QUOTE);
     String input =
         "DH1 3LE\nsaffron\na\no\nonion bha 2\nTikka MASALA\n\nhot\nrice, naan\nv\nc\nq\n";
     assertThat(client.run(url(client.first), input, "order")).isZero();
     assertThat(client.out)
-        .contains("Which? Onion bhaji; Samosa; Tikka masala", "as in o 1")
+        .contains(
+            "Which? Onion bhaji (type 1); Samosa (type 2); Tikka masala (type 3)", "as in o 1")
         .contains("Added 2 x Onion bhaji.", "Added 1 x Tikka masala (Hot, Rice, Naan).");
   }
 

@@ -72,6 +72,14 @@ final class ConnectionOptions {
     return connect(terminal, true, isTraceShown::get);
   }
 
+  /** For somebody whom the client plays: without the user's session, and without a trace. */
+  Connection connectWithoutSession(UserTerminal terminal) {
+    return new Connection(
+        frontEnds(terminal).withTimeout(Duration.ofSeconds(timeoutSeconds)),
+        terminal.waitDisplay(),
+        region -> {});
+  }
+
   /** Runs a command. With --trace, it then prints the gossip that went round meanwhile. */
   <T> T withGossip(UserTerminal terminal, Supplier<T> command) {
     return verbose

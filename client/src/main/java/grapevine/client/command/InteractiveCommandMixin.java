@@ -38,6 +38,10 @@ final class InteractiveCommandMixin extends CommandContext {
     }
   }
 
+  Connection connectWithoutSession() {
+    return connection.connectWithoutSession(terminal());
+  }
+
   private void printUnasked(Prompt prompt, String lines) {
     terminal().waitDisplay().outputFollows();
     prompt.print(lines);

@@ -1,6 +1,7 @@
 package grapevine.client.command;
 
 import grapevine.api.Request;
+import grapevine.client.demo.DemoCrew;
 import grapevine.client.dialogue.OrderDialogue;
 import grapevine.client.json.Quote;
 import grapevine.client.request.Requests;
@@ -10,6 +11,8 @@ import grapevine.client.text.QuoteText;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.payments.PaymentMethod;
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,11 +33,23 @@ final class OrderCommands {
         "",
         "At any prompt, type b to go back, q to quit or ? for help. Tab completes."
       })
-  static int order(@Mixin PayOption pay, @Mixin InteractiveCommandMixin dialogue) {
+  static int order(
+      @Mixin PayOption pay,
+      @Option(
+              names = "--cluster-key",
+              paramLabel = "FILE",
+              description = "The demo's key, with which the client can play kitchen and courier.")
+          Path key,
+      @Mixin InteractiveCommandMixin dialogue) {
     PaymentMethod method = pay.method();
+    Optional<String> credential =
+        Optional.ofNullable(key).map(file -> ClusterKeyOption.read(file).linkCredential());
+    DemoCrew crew = new DemoCrew(dialogue::connectWithoutSession, credential);
     return dialogue.talk(
         "grapevine place",
-        (api, prompt, screen) -> new OrderDialogue(api, prompt, screen, method).run());
+        (api, prompt, screen) ->
+            new OrderDialogue(api, prompt, screen, method, crew)
+                .run(dialogue.terminal().waitDisplay()));
   }
 
   @Command(

@@ -35,7 +35,10 @@ final class SearchCommands {
           String postcode,
       @Option(names = "--cuisine", paramLabel = "NAME", description = "Only this cuisine.")
           String cuisine,
-      @Option(names = "--q", paramLabel = "TEXT", description = "Only names that contain TEXT.")
+      @Option(
+              names = "--q",
+              paramLabel = "TEXT",
+              description = "Search names, cuisines and dishes.")
           String text,
       @Option(names = "--open-now", description = "Only restaurants that are open now.")
           boolean openNow,

@@ -91,9 +91,9 @@ public abstract class OrderConsole {
     commands.add(
         ConsoleInputCommand.of("again", "", "retry a command that got no response", moves::again));
     open();
-    screen.line(screen.bold(title()));
+    screen.heading(title());
     screen.paragraph("New orders appear automatically. Type ? for help, q to quit. Tab completes.");
-    board.lines(screen).forEach(screen::line);
+    screen.show(board.lines(screen));
     Subscription stream = follow();
     try {
       return talk();
@@ -144,11 +144,11 @@ public abstract class OrderConsole {
     ConsoleInputCommand command = found.get(0);
     boolean wasUnknown = moves.isUnknown();
     try {
-      command.action().run(parts.length == 2 ? parts[1] : "").forEach(screen::line);
+      screen.show(command.action().run(parts.length == 2 ? parts[1] : ""));
     } catch (ConsoleInputCommand.UsageError e) {
       screen.paragraph(e.getMessage() + " Use: " + command.name() + " " + command.usage());
     } catch (GrapevineException failure) {
-      ProblemText.lines(screen, failure).forEach(screen::line);
+      screen.show(ProblemText.lines(screen, failure));
       moves.unknownOutcome().forEach(screen::line);
       if (wasUnknown && !moves.isUnknown()) {
         screen.paragraph("You no longer need to retry the command that got no response.");

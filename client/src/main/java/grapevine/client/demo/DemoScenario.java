@@ -5,7 +5,6 @@ import grapevine.api.Request;
 import grapevine.client.json.ApiResponse;
 import grapevine.client.json.Cluster;
 import grapevine.client.json.Dish;
-import grapevine.client.json.JsonCodec;
 import grapevine.client.json.Menu;
 import grapevine.client.json.Order;
 import grapevine.client.json.Quote;
@@ -108,9 +107,7 @@ public final class DemoScenario {
             .findFirst()
             .orElseThrow(() -> new DemoFailed("No restaurant is open near " + POSTCODE));
     signUp(bella, "RESTAURANT");
-    bella.send(
-        Requests.changeSetting(restaurant.id(), "owner", JsonCodec.write("account", bella.name()))
-            .withCredential(stage.credential()));
+    bella.own(restaurant.id(), stage.credential());
     narrator.tells("Bella", "gets an account and runs " + restaurant.name() + ".");
     signUp(rita, "COURIER");
     signUp(tom, "COURIER");
@@ -311,7 +308,7 @@ public final class DemoScenario {
   }
 
   private void move(DemoUser person, String word) {
-    person.send(Requests.move(orderId, word, Requests.StatusChange.PLAIN));
+    person.move(orderId, word);
   }
 
   private OrderRequest basket(String dishId, int quantity) {
@@ -375,7 +372,7 @@ public final class DemoScenario {
         && replicas.stream().map(Cluster.Replica::stateDigest).distinct().count() == 1;
   }
 
-  private static void await(BooleanSupplier holds, String otherwise) {
+  static void await(BooleanSupplier holds, String otherwise) {
     long deadline = System.nanoTime() + PATIENCE_NANOS;
     try {
       while (!holds.getAsBoolean()) {

@@ -3,7 +3,9 @@ package grapevine.client.demo;
 import grapevine.api.ConnectionSettings;
 import grapevine.api.Request;
 import grapevine.client.json.ApiResponse;
+import grapevine.client.json.JsonCodec;
 import grapevine.client.request.Connection;
+import grapevine.client.request.Requests;
 import grapevine.client.request.WaitIndicator;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,5 +38,15 @@ record DemoUser(String name, Connection api) {
 
   ApiResponse send(Request request) {
     return api.send(request);
+  }
+
+  void move(String orderId, String word) {
+    send(Requests.move(orderId, word, Requests.StatusChange.PLAIN));
+  }
+
+  void own(String restaurantId, String credential) {
+    send(
+        Requests.changeSetting(restaurantId, "owner", JsonCodec.write("account", name))
+            .withCredential(credential));
   }
 }

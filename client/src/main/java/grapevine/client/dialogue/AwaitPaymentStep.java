@@ -5,7 +5,6 @@ import grapevine.client.json.Order;
 import grapevine.client.request.ExitCode;
 import grapevine.client.request.Requests;
 import grapevine.client.text.PaymentText;
-import grapevine.client.text.ProblemText;
 import grapevine.ordering.payments.PaymentMethod;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,19 +60,20 @@ record AwaitPaymentStep(DialogueContext conversation) {
       return conversation.api().send(Requests.payAtDoor(order.id(), method.get())).as(Order.class);
     } catch (GrapevineException failure) {
       // The order is placed, so the dialogue must not say that nothing was ordered.
-      ProblemText.lines(conversation.screen(), failure).forEach(conversation.screen()::line);
+      conversation.explain(failure);
       return order;
     }
   }
 
   private DialogueStep paidOrNot(Order order) {
+    conversation.draft().placed = order;
     if (order.isAwaitingPayment()) {
       return unpaid(order);
     }
     if (order.isCalledOff()) {
       conversation.draft().exitCode = ExitCode.FAILED;
     }
-    PaymentText.lines(conversation.screen(), order).forEach(conversation.screen()::line);
+    conversation.screen().show(PaymentText.lines(conversation.screen(), order));
     return DialogueStep.FOLLOW;
   }
 

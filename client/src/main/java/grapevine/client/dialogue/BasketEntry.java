@@ -3,6 +3,7 @@ package grapevine.client.dialogue;
 import grapevine.client.json.Dish;
 import grapevine.ordering.orders.BasketLine;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
@@ -23,6 +24,16 @@ record BasketEntry(Dish item, int quantity, List<Dish.Choice> choices, String no
 
   BasketEntry times(int number) {
     return new BasketEntry(item, number, choices, note);
+  }
+
+  boolean isSameFoodAs(BasketEntry other) {
+    return item.id().equals(other.item.id())
+        && sortedChoices().equals(other.sortedChoices())
+        && Objects.equals(note, other.note);
+  }
+
+  private List<String> sortedChoices() {
+    return choices.stream().map(Dish.Choice::id).sorted().toList();
   }
 
   BasketEntry noted(String text) {

@@ -21,7 +21,7 @@ record BasketStep(DialogueContext conversation) {
       """
       To add a dish, type its number or name, then how many: 3 2 adds two of dish 3, and so\
        does 2x 3.
-      v (or basket) shows your basket, m (or menu) shows the menu.
+      v (or basket) shows your basket, m (or menu) shows the menu, and n more of it.
       r 1 (or remove 1) removes line 1 from your basket. n 1 3 (or change 1 3) changes its\
        quantity to 3. o 1 (or options 1) lets you choose its options again.\
        note 1 no onions tells the kitchen.
@@ -33,14 +33,24 @@ record BasketStep(DialogueContext conversation) {
     if (draft.menu == null) {
       draft.menu = conversation.api().send(Requests.menu(draft.restaurant.id())).as(Menu.class);
     }
-    showMenu();
+    int size = draft.menu.dishes().size();
+    Pager menu = new Pager(conversation, this::menuLines);
+    menu.showFirst(size);
     while (true) {
       conversation.screen().line("");
-      PromptReply reply =
-          conversation.ask(
-              Question.ofWords("Dish, v for basket, c to check out", HELP, completions()));
+      boolean more = menu.shown() < size;
+      String question = "Dish, " + (more ? "n for more, " : "") + "v for basket, c to check out";
+      PromptReply reply = conversation.ask(Question.ofWords(question, HELP, completions()));
       if (!reply.isText()) {
         return conversation.backOrLeave(reply, DialogueStep.RESTAURANT);
+      }
+      if (reply.says("m") || reply.says("menu")) {
+        menu.showFirst(size);
+        continue;
+      }
+      if (more && Pager.asksForMore(reply)) {
+        menu.showNext(size);
+        continue;
       }
       if (reply.says("c") || reply.says("checkout")) {
         if (!draft.basket.isEmpty()) {
@@ -68,7 +78,6 @@ record BasketStep(DialogueContext conversation) {
     BasketEditor lines = new BasketEditor(conversation);
     String second = words.length > 1 ? words[1] : "";
     switch (words[0].toLowerCase(Locale.ROOT)) {
-      case "m", "menu" -> showMenu();
       case "v", "basket" -> lines.show();
       case "r", "remove" -> lines.remove(second);
       case "n", "change" -> lines.change(second, words.length == 3 ? words[2] : "");
@@ -90,7 +99,9 @@ record BasketStep(DialogueContext conversation) {
     ListSelection chosen = typed.dish();
     OptionalInt index = chosen.index();
     if (index.isEmpty()) {
-      screen.paragraph(chosen.advice("a dish", items.size()) + " Type ? for help.");
+      screen.paragraph(
+          chosen.advice("a dish", items.size())
+              + (chosen.candidates().isEmpty() ? " Type ? for help." : ""));
       return Optional.empty();
     }
     Dish item = items.get(index.getAsInt());
@@ -109,11 +120,23 @@ record BasketStep(DialogueContext conversation) {
     return conversation.draft().menu.dishes().stream().map(Dish::name).toList();
   }
 
-  private void showMenu() {
+  private List<String> menuLines(int from, int to) {
     Screen screen = conversation.screen();
-    screen.heading(conversation.draft().restaurant.name());
-    RestaurantsText.opening(screen.formats(), conversation.draft().restaurant)
-        .ifPresent(screen::line);
-    MenuText.lines(screen, conversation.draft().menu, false).forEach(screen::line);
+    OrderDraft draft = conversation.draft();
+    List<String> lines = new ArrayList<>(List.of(screen.bold(draft.restaurant.name())));
+    RestaurantsText.opening(screen.formats(), draft.restaurant).ifPresent(lines::add);
+    lines.addAll(MenuText.part(screen, draft.menu, from, to));
+    if (from == 0) {
+      List<String> names = names();
+      OptionalInt sought = ListSelection.of(draft.foundBy, names).index();
+      if (sought.isPresent() && sought.getAsInt() >= to) {
+        lines.add("Further down: " + ListSelection.numbered(names, sought.getAsInt()));
+      }
+      if (!draft.basket.isEmpty()) {
+        int dishes = draft.basket.stream().mapToInt(BasketEntry::quantity).sum();
+        lines.add("Your basket here has " + dishes + (dishes == 1 ? " dish." : " dishes."));
+      }
+    }
+    return lines;
   }
 }

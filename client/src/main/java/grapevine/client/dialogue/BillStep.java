@@ -97,11 +97,11 @@ record BillStep(DialogueContext conversation) {
     OrderDraft draft = conversation.draft();
     String service = draft.collection ? "Collection from " : "Delivery by ";
     screen.heading("Review: " + service + draft.restaurant.name());
-    QuoteText.lines(screen, draft.quote).forEach(screen::line);
+    screen.show(QuoteText.lines(screen, draft.quote));
     if (draft.paymentMethod != null) {
-      screen.line("You pay " + PaymentText.methodText(draft.paymentMethod.name()) + ".");
+      screen.paragraph("You pay " + PaymentText.methodText(draft.paymentMethod.name()) + ".");
     }
-    QuoteText.arrival(screen.formats(), draft.quote).ifPresent(screen::line);
+    QuoteText.arrival(screen.formats(), draft.quote).ifPresent(screen::paragraph);
     QuoteText.issues(screen, draft.quote).forEach(screen::line);
     if (!draft.quote.orderable()) {
       screen.line(screen.bad("This basket cannot be ordered as it is."));

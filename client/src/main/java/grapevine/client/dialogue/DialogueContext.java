@@ -1,7 +1,11 @@
 package grapevine.client.dialogue;
 
+import grapevine.api.GrapevineException;
+import grapevine.client.json.Order;
 import grapevine.client.request.Connection;
 import grapevine.client.request.ExitCode;
+import grapevine.client.text.OrderText;
+import grapevine.client.text.ProblemText;
 import grapevine.client.text.Screen;
 import java.util.OptionalInt;
 
@@ -20,21 +24,39 @@ record DialogueContext(Connection api, Prompt prompt, Screen screen, OrderDraft 
     screen.paragraph(text);
   }
 
-  DialogueContext forAnotherOrder() {
-    OrderDraft another = new OrderDraft();
-    another.isAnother = true;
-    return new DialogueContext(api, prompt, screen, another);
+  void explain(GrapevineException failure) {
+    screen.show(ProblemText.lines(screen, failure));
   }
 
-  /** Prints the state of the order after Ctrl-C. */
+  DialogueContext forAnotherOrder() {
+    return new DialogueContext(api, prompt, screen, draft.next());
+  }
+
+  /** Prints what has been ordered, after Ctrl-C. Any thread may call it. */
   void interrupted() {
+    draft.isInterrupted = true;
     screen.line("");
-    if (draft.outcomeUnknown) {
+    if (draft.isPlacing || draft.outcomeUnknown) {
       printUnknownOutcome();
     } else {
-      screen.line(draft.orderId == null ? "Interrupted. Nothing was ordered." : "Interrupted.");
+      printOrdered("Interrupted. ");
     }
     draft.exitCode = ExitCode.INTERRUPTED;
+  }
+
+  private void printOrdered(String start) {
+    Order placed = draft.placed;
+    Order last = placed != null ? placed : draft.earlier;
+    if (last == null) {
+      say(start + "Nothing was ordered.");
+      return;
+    }
+    String rest = placed == null ? " Nothing else was ordered." : "";
+    say(start + "You have placed order " + OrderText.number(last) + "." + rest);
+    say(
+        last.isAwaitingPayment()
+            ? "It expires unless it is paid. To pay: grapevine pay " + last.id()
+            : "To see it again: grapevine show " + last.id());
   }
 
   private void printUnknownOutcome() {
@@ -53,7 +75,7 @@ record DialogueContext(Connection api, Prompt prompt, Screen screen, OrderDraft 
       screen.notice("The input ended before the order was placed. Nothing was ordered.");
       draft.exitCode = ExitCode.FAILED;
     } else {
-      screen.line(draft.isAnother ? "Nothing else was ordered." : "Nothing was ordered.");
+      printOrdered("");
     }
     return DialogueStep.LEAVE;
   }

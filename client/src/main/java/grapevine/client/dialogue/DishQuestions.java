@@ -44,8 +44,9 @@ record DishQuestions(DialogueContext conversation, Dish item) {
       return unlessBack(other.get(), "Not added.");
     }
     BasketEntry entry = new BasketEntry(item, quantity.getAsInt(), chosen, null);
-    conversation.draft().basket.add(entry);
-    conversation.say("Added " + entry.label().strip() + ".");
+    int inAll = conversation.draft().add(entry).quantity();
+    String total = inAll == entry.quantity() ? "" : " That makes " + inAll + ".";
+    conversation.say("Added " + entry.label().strip() + "." + total);
     return Optional.empty();
   }
 
@@ -57,7 +58,8 @@ record DishQuestions(DialogueContext conversation, Dish item) {
       return unlessBack(other.get(), "Not changed.");
     }
     List<BasketEntry> basket = conversation.draft().basket;
-    basket.set(line, new BasketEntry(item, basket.get(line).quantity(), chosen, null));
+    BasketEntry old = basket.get(line);
+    basket.set(line, new BasketEntry(item, old.quantity(), chosen, old.note()));
     new BasketEditor(conversation).show();
     return Optional.empty();
   }
@@ -87,13 +89,8 @@ record DishQuestions(DialogueContext conversation, Dish item) {
     }
     Screen screen = conversation.screen();
     String name = option.name() + " (" + MenuText.howMany(option) + ")";
-    int number = 0;
-    for (Dish.Choice choice : offered) {
-      String label = "  %2d  %s".formatted(++number, choice.name());
-      screen.line(screen.bill(label, MenuText.price(screen, choice, chosen)));
-      MenuText.choiceNotes(screen, 6, item, choice).forEach(screen::line);
-    }
-    MenuText.howToChoose(option).ifPresent(screen::paragraph);
+    Pager pager = new Pager(conversation, (from, to) -> lines(option, chosen, from, to));
+    pager.showFirst(offered.size());
     List<String> names = offered.stream().map(Dish.Choice::name).toList();
     List<Dish.Choice> usual =
         offered.stream()
@@ -106,16 +103,21 @@ record DishQuestions(DialogueContext conversation, Dish item) {
             ? "none"
             : String.join(", ", usual.stream().map(Dish.Choice::name).toList());
     while (true) {
+      boolean more = pager.shown() < offered.size();
       PromptReply reply =
           conversation.ask(
               Question.ofWords(
-                  isNeeded ? name : name + " [" + ifEmpty + "]",
+                  name + (more ? ", n for more" : "") + (isNeeded ? "" : " [" + ifEmpty + "]"),
                   "Type numbers or names, separated by commas"
                       + (isNeeded ? "." : ", or press Enter for " + ifEmpty + ".")
                       + (usual.isEmpty() || option.min() > 0 ? "" : " Type 0 for none."),
                   names));
       if (!reply.isText()) {
         return Optional.of(reply);
+      }
+      if (more && Pager.asksForMore(reply)) {
+        pager.showNext(offered.size());
+        continue;
       }
       Optional<List<Dish.Choice>> selected =
           reply.text().isEmpty() && !isNeeded
@@ -134,6 +136,20 @@ record DishQuestions(DialogueContext conversation, Dish item) {
       }
       screen.paragraph("Invalid selection: " + MenuText.howMany(option) + " of the options above.");
     }
+  }
+
+  private List<String> lines(Dish.Option option, List<Dish.Choice> chosen, int from, int to) {
+    Screen screen = conversation.screen();
+    List<Dish.Choice> offered = option.offeredWith(chosen);
+    List<String> lines = new ArrayList<>();
+    for (int i = from; i < to; i++) {
+      Dish.Choice choice = offered.get(i);
+      String label = "  %2d  %s".formatted(i + 1, choice.name());
+      lines.add(screen.bill(label, MenuText.price(screen, choice, chosen)));
+      lines.addAll(MenuText.choiceNotes(screen, 6, item, choice));
+    }
+    MenuText.howToChoose(option).ifPresent(lines::add);
+    return lines;
   }
 
   private static Optional<Dish.Choice> aboveLimit(

@@ -2,6 +2,7 @@ package grapevine.client.dialogue;
 
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Reads the user's input from a terminal with a line editor, or from a pipe. Not thread-safe. */
@@ -31,8 +32,27 @@ public interface LineSource {
   enum PendingInput {
     NOTHING,
     HELP,
+    TRACE_ON,
+    TRACE_OFF,
+    QUIT,
     /** Enter, something else, or the end of the input. */
-    ANYTHING
+    ANYTHING;
+
+    /** What a line means, also at a prompt. */
+    public static PendingInput of(String line) {
+      return switch (line.strip().toLowerCase(Locale.ROOT)) {
+        case "?", "help" -> HELP;
+        case "trace on" -> TRACE_ON;
+        case "trace off" -> TRACE_OFF;
+        case "q", "quit" -> QUIT;
+        default -> ANYTHING;
+      };
+    }
+  }
+
+  /** How many lines the user sees at once. There is no limit without a terminal. */
+  default int rows() {
+    return Integer.MAX_VALUE;
   }
 
   /** Waits up to this time. */

@@ -2,7 +2,6 @@ package grapevine.client.dialogue;
 
 import grapevine.ordering.text.FoldedText;
 import grapevine.ordering.text.SearchWords;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
@@ -10,19 +9,20 @@ import java.util.stream.IntStream;
 
 /**
  * Matches the user's input against a numbered list, by number, name, part of a name, or its words
- * in any order. If several items match, {@code candidates} lists their names, with the numbers of
- * items that share a name.
+ * in any order. If several items match, {@code candidates} lists their names with their numbers.
+ *
+ * @param isGuess true if nothing matches, and the candidates are spelt nearly like the input
  */
-public record ListSelection(OptionalInt index, List<String> candidates) {
-  private static final int CANDIDATES_MAX = 4;
+public record ListSelection(OptionalInt index, List<String> candidates, boolean isGuess) {
+  private static final int CANDIDATES_MAX = 8;
 
   public static ListSelection of(String typed, List<String> names) {
     if (typed.isEmpty()) {
-      return new ListSelection(OptionalInt.empty(), List.of());
+      return new ListSelection(OptionalInt.empty(), List.of(), false);
     }
     OptionalInt number = DialogueContext.number(typed, 1, names.size());
     if (number.isPresent()) {
-      return new ListSelection(OptionalInt.of(number.getAsInt() - 1), List.of());
+      return new ListSelection(OptionalInt.of(number.getAsInt() - 1), List.of(), false);
     }
     String wanted = FoldedText.of(typed);
     List<String> lower = names.stream().map(FoldedText::of).toList();
@@ -34,14 +34,24 @@ public record ListSelection(OptionalInt index, List<String> candidates) {
     if (found.isEmpty() && !words.isEmpty()) {
       found = matching(lower, name -> stems(name).containsAll(words));
     }
-    List<String> candidates = new ArrayList<>();
-    for (int i : found) {
-      boolean isShared = lower.indexOf(lower.get(i)) != lower.lastIndexOf(lower.get(i));
-      candidates.add(names.get(i) + (isShared ? " (type " + (i + 1) + ")" : ""));
+    if (found.size() == 1) {
+      return new ListSelection(OptionalInt.of(found.get(0)), List.of(), false);
     }
-    return found.size() == 1
-        ? new ListSelection(OptionalInt.of(found.get(0)), List.of())
-        : new ListSelection(OptionalInt.empty(), candidates);
+    boolean isGuess = found.isEmpty();
+    if (isGuess && !words.isEmpty()) {
+      List<String> spelt = NearMiss.words(typed);
+      found = matching(lower, name -> isNear(spelt, NearMiss.words(name)));
+    }
+    List<String> candidates = found.stream().map(i -> numbered(names, i)).toList();
+    return new ListSelection(OptionalInt.empty(), candidates, isGuess);
+  }
+
+  static String numbered(List<String> names, int index) {
+    return names.get(index) + " (type " + (index + 1) + ")";
+  }
+
+  private static boolean isNear(List<String> typed, List<String> name) {
+    return typed.stream().allMatch(word -> NearMiss.closest(word, name).isPresent());
   }
 
   private static List<Integer> matching(List<String> names, Predicate<String> isWanted) {
@@ -62,6 +72,8 @@ public record ListSelection(OptionalInt index, List<String> candidates) {
     }
     String some =
         String.join("; ", candidates.subList(0, Math.min(CANDIDATES_MAX, candidates.size())));
-    return "Which? " + some + (candidates.size() > CANDIDATES_MAX ? "; ..." : "");
+    int others = candidates.size() - CANDIDATES_MAX;
+    String all = others > 0 ? some + "; and " + others + " more" : some;
+    return isGuess ? "Did you mean " + all + "?" : "Which? " + all;
   }
 }

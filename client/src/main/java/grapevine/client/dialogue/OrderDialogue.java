@@ -1,9 +1,10 @@
 package grapevine.client.dialogue;
 
 import grapevine.api.GrapevineException;
+import grapevine.client.demo.DemoCrew;
 import grapevine.client.request.Connection;
 import grapevine.client.request.ExitCode;
-import grapevine.client.text.ProblemText;
+import grapevine.client.request.WaitIndicator;
 import grapevine.client.text.Screen;
 import grapevine.ordering.payments.PaymentMethod;
 
@@ -12,17 +13,24 @@ import grapevine.ordering.payments.PaymentMethod;
  * request, the user can retry.
  */
 public final class OrderDialogue {
-  private DialogueContext conversation;
+  private final DemoCrew crew;
+  private volatile DialogueContext conversation;
 
   /**
    * @param method how the first order is paid; null if the user has not said
    */
-  public OrderDialogue(Connection api, Prompt prompt, Screen screen, PaymentMethod method) {
+  public OrderDialogue(
+      Connection api, Prompt prompt, Screen screen, PaymentMethod method, DemoCrew crew) {
+    this.crew = crew;
     this.conversation = new DialogueContext(api, prompt, screen, new OrderDraft());
     conversation.draft().paymentMethod = method;
   }
 
-  public ExitCode run() {
+  /**
+   * @param display reports a Ctrl-C that comes between two questions
+   */
+  public ExitCode run(WaitIndicator display) {
+    display.reportInterruptBy(() -> conversation.interrupted());
     Screen screen = conversation.screen();
     screen.line(screen.bold("Grapevine: order food near you"));
     screen.paragraph("At any prompt, type b to go back, q to quit or ? for help. Tab completes.");
@@ -37,6 +45,8 @@ public final class OrderDialogue {
       }
     } catch (PromptInterrupted e) {
       conversation.interrupted();
+    } finally {
+      display.reportInterruptBy(null);
     }
     return conversation.draft().exitCode;
   }
@@ -51,7 +61,7 @@ public final class OrderDialogue {
       case DETAILS -> new AddressStep(conversation).run();
       case PLACE -> new PlaceOrderStep(conversation).run();
       case FOLLOW -> {
-        DialogueStep next = new TrackOrderStep(conversation).run();
+        DialogueStep next = new TrackOrderStep(conversation, crew).run();
         if (next == DialogueStep.POSTCODE) {
           conversation = conversation.forAnotherOrder();
         }
@@ -62,10 +72,8 @@ public final class OrderDialogue {
   }
 
   private DialogueStep recover(DialogueStep step, GrapevineException failure) {
-    Screen screen = conversation.screen();
-    ProblemText.lines(screen, failure).forEach(screen::line);
-    PromptReply reply =
-        conversation.ask("Enter to try again", "Press Enter to try again. Nothing was ordered.");
+    conversation.explain(failure);
+    PromptReply reply = conversation.ask("Enter to try again", "Press Enter to try again.");
     if (reply.isText()) {
       return step;
     }

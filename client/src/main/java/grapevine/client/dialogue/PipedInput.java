@@ -74,11 +74,11 @@ final class PipedInput implements LineSource {
     if (head == null) {
       return PendingInput.NOTHING;
     }
-    if (head.filter("?"::equals).isPresent()) {
-      head = null;
-      return PendingInput.HELP;
+    PendingInput typed = head.map(PendingInput::of).orElse(PendingInput.ANYTHING);
+    if (typed != PendingInput.ANYTHING && typed != PendingInput.QUIT) {
+      head = null; // Other lines answer the next question.
     }
-    return PendingInput.ANYTHING;
+    return typed;
   }
 
   private Optional<String> peek() {

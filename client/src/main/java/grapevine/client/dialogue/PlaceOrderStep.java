@@ -6,11 +6,12 @@ import grapevine.client.json.Order;
 import grapevine.client.request.ExitCode;
 import grapevine.client.request.Requests;
 import grapevine.client.text.OrderText;
-import grapevine.client.text.ProblemText;
 import grapevine.client.text.Screen;
 import grapevine.ordering.payments.PaymentMethod;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Asks for confirmation and places the order. After an attempt that got no response, the user
@@ -33,6 +34,7 @@ record PlaceOrderStep(DialogueContext conversation) {
               + screen.formats().region().conventions().adultAge()
               + " or over. Have your ID ready.");
     }
+    screen.paragraph(handOver());
     while (!draft.outcomeUnknown) {
       PromptReply reply =
           conversation.ask("Place this order for " + total + "? (yes/no)", "Type yes to order.");
@@ -48,6 +50,19 @@ record PlaceOrderStep(DialogueContext conversation) {
       }
     }
     return place();
+  }
+
+  private String handOver() {
+    OrderDraft draft = conversation.draft();
+    Stream<String> parts =
+        draft.collection
+            ? Stream.of(draft.name, draft.phone)
+            : Stream.of(draft.name, draft.line1, draft.line2, draft.postcode, draft.phone);
+    return (draft.collection ? "Collect from " : "From ")
+        + draft.restaurant.name()
+        + (draft.collection ? ", for " : ", to ")
+        + parts.filter(part -> !part.isEmpty()).collect(Collectors.joining(", "))
+        + ".";
   }
 
   /**
@@ -91,10 +106,17 @@ record PlaceOrderStep(DialogueContext conversation) {
     while (true) {
       try {
         Request request = Requests.place(draft.request(), draft.idempotencyKey());
+        draft.isPlacing = true;
+        if (draft.isInterrupted) {
+          // The user may already have read that nothing was ordered.
+          draft.isPlacing = false;
+          return DialogueStep.LEAVE;
+        }
         return placed(conversation.api().send(request).as(Order.class));
       } catch (GrapevineException failure) {
-        ProblemText.lines(screen, failure).forEach(screen::line);
         draft.outcomeUnknown |= failure.code().equals("OUTCOME_UNKNOWN");
+        draft.isPlacing = false;
+        conversation.explain(failure);
         boolean retryHelps = ExitCode.of(failure) == ExitCode.UNREACHABLE;
         if (!draft.outcomeUnknown && !retryHelps) {
           draft.startNewCheckout();
@@ -115,11 +137,12 @@ record PlaceOrderStep(DialogueContext conversation) {
   private DialogueStep placed(Order order) {
     OrderDraft draft = conversation.draft();
     Screen screen = conversation.screen();
+    draft.placed = order;
     draft.outcomeUnknown = false;
-    draft.orderId = order.id();
+    draft.isPlacing = false;
     draft.isStoredTwice = OrderText.isSafe(order);
     screen
-        .wrap("Placed: order " + draft.orderId)
+        .wrap("Placed: order " + OrderText.number(order))
         .forEach(line -> screen.line(screen.good(screen.bold(line))));
     screen.paragraph(OrderText.safety(order));
     return order.isAwaitingPayment()

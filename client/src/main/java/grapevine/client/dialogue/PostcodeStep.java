@@ -5,8 +5,6 @@ import grapevine.api.Request;
 import grapevine.client.json.Restaurant;
 import grapevine.client.request.ExitCode;
 import grapevine.client.request.Requests;
-import grapevine.client.text.PostcodeText;
-import grapevine.client.text.ProblemText;
 import grapevine.common.region.Country;
 import java.util.List;
 
@@ -30,7 +28,7 @@ record PostcodeStep(DialogueContext conversation) {
         return conversation.leave(reply);
       }
       if (reply.text().isEmpty()) {
-        conversation.screen().line(help);
+        conversation.say(help);
       } else if (hasRestaurantsNear(reply.text())) {
         return DialogueStep.RESTAURANT;
       }
@@ -80,7 +78,7 @@ record PostcodeStep(DialogueContext conversation) {
       if (!anotherPostcodeHelps) {
         throw failure;
       }
-      ProblemText.lines(conversation.screen(), failure).forEach(conversation.screen()::line);
+      conversation.explain(failure);
       return false;
     }
     if (found.items().isEmpty()) {
@@ -91,11 +89,7 @@ record PostcodeStep(DialogueContext conversation) {
     }
     OrderDraft draft = conversation.draft();
     draft.postcode = postcode;
-    draft.restaurants.clear();
-    draft.restaurants.addAll(found.items());
-    draft.nextCursor = found.nextCursor();
-    draft.attributions.clear();
-    draft.attributions.addAll(PostcodeText.attributions(found.attributions()));
+    draft.list("", found);
     return true;
   }
 }

@@ -3,7 +3,6 @@ package grapevine.client.dialogue;
 import grapevine.client.json.TextSanitizer;
 import grapevine.client.text.Screen;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -35,19 +34,19 @@ public record Prompt(LineSource input, Screen screen, AtomicBoolean isTraceShown
       if (!input.isEditor()) {
         screen.line(text);
       }
-      switch (text.toLowerCase(Locale.ROOT)) {
-        case "b", "back" -> {
-          return new PromptReply(PromptReply.Kind.BACK, "");
-        }
-        case "q", "quit" -> {
+      if (text.equalsIgnoreCase("b") || text.equalsIgnoreCase("back")) {
+        return new PromptReply(PromptReply.Kind.BACK, "");
+      }
+      switch (LineSource.PendingInput.of(text)) {
+        case QUIT -> {
           return new PromptReply(PromptReply.Kind.QUIT, "");
         }
-        case "?", "help" -> {
+        case HELP -> {
           question.help().lines().forEach(screen::paragraph);
           screen.paragraph(TRACE_HELP);
         }
-        case "trace on" -> showTrace(true);
-        case "trace off" -> showTrace(false);
+        case TRACE_ON -> showTrace(true);
+        case TRACE_OFF -> showTrace(false);
         default -> {
           return new PromptReply(PromptReply.Kind.TEXT, text);
         }
@@ -78,9 +77,14 @@ public record Prompt(LineSource input, Screen screen, AtomicBoolean isTraceShown
     }
   }
 
-  /** Waits up to this time for somebody who watches something. */
+  /** Waits up to this time for somebody who watches something, and may switch the trace. */
   LineSource.PendingInput typedWithin(Duration duration) {
-    return input.typedWithin(duration);
+    LineSource.PendingInput typed = input.typedWithin(duration);
+    if (typed == LineSource.PendingInput.TRACE_ON || typed == LineSource.PendingInput.TRACE_OFF) {
+      showTrace(typed == LineSource.PendingInput.TRACE_ON);
+      return LineSource.PendingInput.NOTHING;
+    }
+    return typed;
   }
 
   /** Whether a person types, who can go on with another order. */

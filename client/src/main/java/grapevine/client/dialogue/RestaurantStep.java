@@ -5,64 +5,139 @@ import grapevine.client.json.Page;
 import grapevine.client.json.Restaurant;
 import grapevine.client.request.Requests;
 import grapevine.client.text.RestaurantsText;
+import grapevine.ordering.text.FoldedText;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** Lists the restaurants that were found and lets the user choose one. */
-record RestaurantStep(DialogueContext conversation) {
+/** Lists the restaurants near the postcode, searches them, and lets the user choose one. */
+final class RestaurantStep {
+  private static final int SEARCH_CHARS_MAX = 100;
   private static final String HELP =
-      "Type a restaurant's number, name or cuisine; Tab completes names. If there are more restaurants, n"
-          + " shows them.";
+      "Type a restaurant's number, or search for a dish, a cuisine or a name, such as pizza. Tab"
+          + " completes names. If there are more restaurants, n shows them. b ends a search.";
+
+  private final DialogueContext conversation;
+  private final OrderDraft draft;
+  private final Pager pager;
+
+  RestaurantStep(DialogueContext conversation) {
+    this.conversation = conversation;
+    this.draft = conversation.draft();
+    this.pager = new Pager(conversation, this::lines);
+  }
 
   DialogueStep run() {
-    OrderDraft draft = conversation.draft();
-    show();
+    pager.showFirst(draft.restaurants.size());
     while (true) {
-      boolean more = !draft.nextCursor.isEmpty();
+      boolean more = pager.shown() < draft.restaurants.size() || !draft.nextCursor.isEmpty();
       List<String> names = draft.restaurants.stream().map(Restaurant::name).toList();
-      PromptReply reply =
-          conversation.ask(
-              Question.ofWords(more ? "Restaurant, n for more" : "Restaurant", HELP, names));
-      if (!reply.isText()) {
+      String question = "Number, or search for food" + (more ? ", n for more" : "");
+      PromptReply reply = conversation.ask(Question.ofWords(question, HELP, names));
+      if (reply.isBack() && !draft.search.isEmpty()) {
+        list("", find(""));
+      } else if (!reply.isText()) {
         return conversation.backOrLeave(reply, DialogueStep.POSTCODE);
-      }
-      if (more && (reply.says("n") || reply.says("more"))) {
-        fetchMore();
-        show();
-        continue;
-      }
-      ListSelection chosen = ListSelection.of(reply.text(), names);
-      if (chosen.index().isEmpty() && chosen.candidates().isEmpty()) {
-        chosen = ListSelection.of(reply.text(), namesWithCuisines());
-      }
-      if (chosen.index().isPresent()) {
-        draft.choose(draft.restaurants.get(chosen.index().getAsInt()));
+      } else if (Pager.asksForMore(reply)) {
+        showMore(more);
+      } else if (chooses(reply.text(), names)) {
         return DialogueStep.BASKET;
       }
-      conversation.say(chosen.advice("a restaurant", draft.restaurants.size()));
     }
   }
 
-  private List<String> namesWithCuisines() {
-    return conversation.draft().restaurants.stream()
-        .map(each -> each.name() + " (" + String.join(", ", each.cuisines()) + ")")
-        .toList();
+  private boolean chooses(String typed, List<String> names) {
+    ListSelection chosen = ListSelection.of(typed, names);
+    boolean isNumber = typed.matches("\\d*");
+    if (chosen.index().isPresent()) {
+      Restaurant restaurant = draft.restaurants.get(chosen.index().getAsInt());
+      boolean isItsNumber = DialogueContext.number(typed, 1, names.size()).isPresent();
+      if (isItsNumber || FoldedText.of(typed).equals(FoldedText.of(restaurant.name()))) {
+        choose(restaurant, draft.search);
+        return true;
+      }
+    }
+    if (isNumber || typed.length() > SEARCH_CHARS_MAX) {
+      conversation.say(
+          "Type the number of a restaurant, from 1 to " + names.size() + ", or a few words.");
+      return false;
+    }
+    return searches(typed);
   }
 
-  private void show() {
-    OrderDraft draft = conversation.draft();
-    RestaurantsText.lines(conversation.screen(), draft.restaurants, false)
-        .forEach(conversation.screen()::line);
-    draft.attributions.forEach(conversation.screen()::paragraph);
+  /** True if only one restaurant matches, which is then chosen. */
+  private boolean searches(String typed) {
+    Restaurant.SearchResults found = find(typed);
+    if (found.items().size() == 1 && found.nextCursor().isEmpty()) {
+      choose(found.items().get(0), typed);
+      return true;
+    }
+    if (found.items().isEmpty()) {
+      suggest(typed);
+    } else {
+      list(typed, found);
+    }
+    return false;
+  }
+
+  private void suggest(String typed) {
+    String nothing = "Nothing here matches \"" + typed + "\". ";
+    Optional<String> meant =
+        new SearchSuggestion(conversation.api(), draft.postcode, draft.restaurants).of(typed);
+    Optional<Restaurant.SearchResults> found =
+        meant.map(this::find).filter(results -> !results.items().isEmpty());
+    if (found.isEmpty()) {
+      conversation.say(nothing + "Try another dish, cuisine or name.");
+      return;
+    }
+    conversation.say(nothing + "Did you mean \"" + meant.orElseThrow() + "\"?");
+    list(meant.orElseThrow(), found.get());
+  }
+
+  private void choose(Restaurant restaurant, String search) {
+    draft.choose(restaurant);
+    draft.foundBy = search;
+  }
+
+  private Restaurant.SearchResults find(String words) {
+    return conversation.api().send(request(words)).as(Restaurant.SearchResults.class);
+  }
+
+  private Request request(String words) {
+    return Requests.restaurants(draft.postcode)
+        .withOptionalParameter("q", words.isEmpty() ? null : words);
+  }
+
+  private void list(String words, Restaurant.SearchResults found) {
+    draft.list(words, found);
+    pager.showFirst(draft.restaurants.size());
+  }
+
+  private void showMore(boolean isThereMore) {
+    int unseen = draft.restaurants.size() - pager.shown();
+    if (!isThereMore) {
+      conversation.say("There are no more restaurants.");
+      return;
+    }
+    if (!draft.nextCursor.isEmpty() && unseen < conversation.prompt().input().rows()) {
+      Request next = Requests.page(request(draft.search), null, draft.nextCursor);
+      Page<Restaurant> found = conversation.api().send(next).asPageOf(Restaurant.class);
+      draft.restaurants.addAll(found.items());
+      draft.nextCursor = found.nextCursor();
+    }
+    pager.showNext(draft.restaurants.size());
+  }
+
+  private List<String> lines(int from, int to) {
+    List<String> lines = new ArrayList<>();
+    if (!draft.search.isEmpty()) {
+      lines.add("Restaurants for \"" + draft.search + "\" (b for all):");
+    }
+    lines.addAll(RestaurantsText.part(conversation.screen(), draft.restaurants, from, to));
+    lines.addAll(draft.attributions);
     if (draft.restaurants.stream().anyMatch(item -> item.degraded())) {
-      conversation.say("This list may be out of date.");
+      lines.add("This list may be out of date.");
     }
-  }
-
-  private void fetchMore() {
-    OrderDraft draft = conversation.draft();
-    Request next = Requests.page(Requests.restaurants(draft.postcode), null, draft.nextCursor);
-    Page<Restaurant> found = conversation.api().send(next).asPageOf(Restaurant.class);
-    draft.restaurants.addAll(found.items());
-    draft.nextCursor = found.nextCursor();
+    return lines;
   }
 }

@@ -31,6 +31,9 @@ public final class WaitIndicator {
   /** The write that waits for its answer, else null. */
   private Request write;
 
+  /** Replaces the usual report of Ctrl-C, else null. */
+  private Runnable report;
+
   private ScheduledFuture<?> turns;
   private int turn;
 
@@ -60,6 +63,11 @@ public final class WaitIndicator {
   /** On Ctrl-C, reports a write without an answer. The JVM itself sets the exit code 130. */
   public void reportOnInterrupt() {
     Runtime.getRuntime().addShutdownHook(new Thread(this::interrupted, "interrupted"));
+  }
+
+  /** Lets a dialogue, which knows what its requests mean, report Ctrl-C itself. Null ends that. */
+  public synchronized void reportInterruptBy(Runnable own) {
+    report = own;
   }
 
   /** Waits for a call that changes nothing. */
@@ -141,12 +149,14 @@ public final class WaitIndicator {
   /** Other threads run until the JVM has ended, so the line must not be drawn again. */
   synchronized void interrupted() {
     isInterrupted = true;
-    if (!isWaiting) {
+    if (!isWaiting && report == null) {
       return;
     }
     outputFollows();
     turn = 0;
-    if (write != null) {
+    if (report != null) {
+      report.run();
+    } else if (write != null) {
       err.println();
       err.println("Interrupted. We do not know whether the request succeeded. To make sure,");
       err.println("retry with the same key; it will not be applied twice:");

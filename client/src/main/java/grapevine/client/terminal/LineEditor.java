@@ -33,6 +33,8 @@ public final class LineEditor implements LineSource {
   /** JLine's log, turned off to keep it off the screen. Unreferenced, it could be collected. */
   private static final Logger JLINE_LOG = Logger.getLogger("org.jline");
 
+  private static final long REST_OF_LINE_MILLIS = 500;
+
   private final Terminal terminal;
   private final LineReader reader;
   private Question open = Question.personal("", "");
@@ -142,6 +144,12 @@ public final class LineEditor implements LineSource {
   }
 
   @Override
+  public int rows() {
+    int rows = terminal.getSize().getRows();
+    return rows > 0 ? rows : LineSource.super.rows();
+  }
+
+  @Override
   public PendingInput typedWithin(Duration duration) {
     try {
       int first = terminal.reader().read(Math.max(1, duration.toMillis()));
@@ -149,10 +157,12 @@ public final class LineEditor implements LineSource {
         return PendingInput.NOTHING;
       }
       // The terminal sends whole lines.
+      StringBuilder line = new StringBuilder();
       for (int c = first; c >= 0 && c != '\n' && c != '\r'; ) {
-        c = terminal.reader().read(1);
+        line.append((char) c);
+        c = terminal.reader().read(REST_OF_LINE_MILLIS);
       }
-      return first == '?' ? PendingInput.HELP : PendingInput.ANYTHING;
+      return PendingInput.of(line.toString());
     } catch (IOException e) {
       return PendingInput.ANYTHING; // a lost terminal is the end of input
     }

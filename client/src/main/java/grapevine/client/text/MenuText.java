@@ -3,8 +3,10 @@ package grapevine.client.text;
 import grapevine.client.json.Dish;
 import grapevine.client.json.Menu;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Formats a menu by categories, with the dishes numbered from 1. */
@@ -34,15 +36,50 @@ public final class MenuText {
         }
       }
     }
-    if (menu.taxAdded()) {
+    for (String note : footnotes(menu)) {
       lines.add("");
-      lines.addAll(screen.wrap("Prices do not include tax. It is added to your order."));
-    }
-    if (menu.demo()) {
-      lines.add("");
-      lines.addAll(screen.wrap("This is a sample menu: dishes and allergens are invented."));
+      lines.addAll(screen.wrap(note));
     }
     return lines;
+  }
+
+  /**
+   * The dishes from one index up to, but without, another. It saves lines for a low window: none is
+   * empty, and the warning about choices stands only once.
+   */
+  public static List<String> part(Screen screen, Menu menu, int from, int to) {
+    List<String> lines = new ArrayList<>();
+    Set<String> warnings = new LinkedHashSet<>();
+    int first = 0;
+    for (Menu.Category category : menu.categories()) {
+      int start = Math.max(from, first);
+      int end = Math.min(to, first + category.items().size());
+      if (start < end) {
+        lines.add(screen.bold(category.name()));
+        lines.addAll(screen.indented(DISH_MARGIN, limits(category.availability())));
+      }
+      for (int i = start; i < end; i++) {
+        Dish item = category.items().get(i - first);
+        lines.addAll(itemLines(screen, item, i + 1, false));
+        lines.addAll(notes(screen, item, ""));
+        warnings.add(DietText.ofChoices(item));
+      }
+      first += category.items().size();
+    }
+    warnings.addAll(footnotes(menu));
+    warnings.forEach(text -> lines.addAll(screen.indented(0, text)));
+    return lines;
+  }
+
+  private static List<String> footnotes(Menu menu) {
+    List<String> notes = new ArrayList<>();
+    if (menu.taxAdded()) {
+      notes.add("Prices do not include tax. It is added to your order.");
+    }
+    if (menu.demo()) {
+      notes.add("This is a sample menu: dishes and allergens are invented.");
+    }
+    return notes;
   }
 
   private static List<String> itemLines(Screen screen, Dish item, int number, boolean withIds) {
@@ -71,10 +108,14 @@ public final class MenuText {
 
   /** What people want to know of a dish before they order it, below its line. */
   static List<String> notes(Screen screen, Dish item) {
+    return notes(screen, item, DietText.ofChoices(item));
+  }
+
+  private static List<String> notes(Screen screen, Dish item, String aboutChoices) {
     List<String> lines = new ArrayList<>();
     lines.addAll(screen.indented(DISH_MARGIN, item.description()));
     lines.addAll(screen.indented(DISH_MARGIN, DietText.ofDish(item, screen.formats().region())));
-    lines.addAll(screen.indented(DISH_MARGIN, DietText.ofChoices(item)));
+    lines.addAll(screen.indented(DISH_MARGIN, aboutChoices));
     lines.addAll(screen.indented(DISH_MARGIN, rules(screen, item)));
     String backAt = item.backAt();
     if (!backAt.isEmpty()) {

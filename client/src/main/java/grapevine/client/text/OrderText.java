@@ -77,7 +77,7 @@ public final class OrderText {
   /** The order's status, with a warning while there is only one copy of the order. */
   public static String statusLine(Order order) {
     String status = order.status();
-    return isSafe(order) ? status : status + ", stored only once";
+    return isSafe(order) ? status : status + ", no backup copy yet";
   }
 
   /** Tells the customer whether a second replica manager has the order, or that it is over. */
@@ -85,7 +85,9 @@ public final class OrderText {
     if (order.isFinal()) {
       return ending(order);
     }
-    return isSafe(order) ? "Your order is stored twice." : "Your order is stored only once so far.";
+    return isSafe(order)
+        ? "Your order is saved, and has a backup copy."
+        : "Your order is saved, but has no backup copy yet.";
   }
 
   public static boolean isSafe(Order order) {

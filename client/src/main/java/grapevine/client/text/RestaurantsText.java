@@ -29,6 +29,16 @@ public final class RestaurantsText {
    */
   public static List<String> lines(
       Screen screen, List<Restaurant> items, boolean withIds, Set<String> hidden) {
+    return lines(screen, items, withIds, hidden, 0);
+  }
+
+  /** The restaurants from one index up to, but without, another. They keep their numbers. */
+  public static List<String> part(Screen screen, List<Restaurant> all, int from, int to) {
+    return lines(screen, all.subList(from, to), false, Set.of(), from);
+  }
+
+  private static List<String> lines(
+      Screen screen, List<Restaurant> items, boolean withIds, Set<String> hidden, int skipped) {
     int longestId = items.stream().mapToInt(item -> item.id().length()).max().orElse(0);
 
     // An id is never cut: commands need all of it. In a narrow window it stands below its row.
@@ -48,7 +58,7 @@ public final class RestaurantsText {
     if (screen.width() < WIDTH_FOR_RATING) {
       table.omit("Rating");
     }
-    int number = 0;
+    int number = skipped;
     for (Restaurant item : items) {
       table.row(
           Integer.toString(++number),

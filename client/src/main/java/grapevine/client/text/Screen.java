@@ -74,6 +74,26 @@ public record Screen(
     return lines;
   }
 
+  /** Breaks those lines at spaces that the terminal would break inside a word. */
+  public List<String> fitted(List<String> lines) {
+    List<String> fitted = new ArrayList<>();
+    for (String line : lines) {
+      String visible = line.replaceAll("\u001b\\[\\d+m", "");
+      if (visible.codePointCount(0, visible.length()) <= width) {
+        fitted.add(line);
+      } else {
+        String text = line.stripLeading();
+        fitted.addAll(indented(line.length() - text.length(), text));
+      }
+    }
+    return fitted;
+  }
+
+  /** Prints lines for a person to read, {@link #fitted} to the window. */
+  public void show(List<String> lines) {
+    fitted(lines).forEach(this::line);
+  }
+
   public void paragraph(String text) {
     wrap(text).forEach(out::println);
   }

@@ -20,6 +20,15 @@ class ListSelectionTest {
   @Test
   void a_whole_name_wins_over_longer_ones() {
     assertThat(ListSelection.of("rice", MENU).index()).hasValue(1);
-    assertThat(ListSelection.of("ric", MENU).candidates()).containsExactly("Rice", "Rice pudding");
+    assertThat(ListSelection.of("ric", MENU).candidates())
+        .containsExactly("Rice (type 2)", "Rice pudding (type 4)");
+  }
+
+  @Test
+  void a_misspelt_name_is_only_suggested() {
+    ListSelection chosen = ListSelection.of("rice pudidng", MENU);
+    assertThat(chosen.index()).isEmpty();
+    assertThat(chosen.advice("a dish", 4)).isEqualTo("Did you mean Rice pudding (type 4)?");
+    assertThat(ListSelection.of("sushi", MENU).candidates()).isEmpty();
   }
 }

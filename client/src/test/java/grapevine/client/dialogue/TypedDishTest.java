@@ -54,6 +54,6 @@ class TypedDishTest {
   @Test
   void a_word_of_two_dishes_chooses_neither() {
     assertThat(TypedDish.of("2x pizza", MENU).dish().candidates())
-        .containsExactly("Four cheese pizza", "Pizza 4 seasons");
+        .containsExactly("Four cheese pizza (type 3)", "Pizza 4 seasons (type 6)");
   }
 }

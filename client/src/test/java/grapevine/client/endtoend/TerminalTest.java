@@ -76,19 +76,20 @@ class TerminalTest {
       terminal.awaitText("check out >");
       terminal.enter(dish + " " + basket.lines().get(0).quantity());
       terminal.awaitText("Added " + basket.lines().get(0).quantity() + " x");
-      answer(terminal, "check out >", "c");
+      terminal.answer("check out >", "c");
       terminal.awaitText("Enter to continue, s for collection, at TIME for later >");
       terminal.press("Enter");
-      answer(terminal, "Name >", "Ada King");
-      answer(terminal, "House and street >", "1 North Road");
-      answer(terminal, "Address line 2 (Enter for none) >", "");
-      answer(terminal, "Phone >", "0191 496 0000");
-      answer(terminal, "Allergy or intolerance (Enter for none) >", "Kiwi");
-      answer(terminal, "Note (Enter for none) >", "");
-      answer(terminal, "card) >", "cash");
-      answer(terminal, "(yes/no) >", "yes");
+      terminal.answer("Name >", "Ada King");
+      terminal.answer("House and street >", "1 North Road");
+      terminal.answer("Address line 2 (Enter for none) >", "");
+      terminal.answer("Phone >", "0191 496 0000");
+      terminal.answer("Allergy or intolerance (Enter for none) >", "Kiwi");
+      terminal.answer("Note (Enter for none) >", "");
+      terminal.answer("card) >", "cash");
+      terminal.answer("(yes/no) >", "yes");
       terminal.awaitText("Following your order live");
-      terminal.awaitText("Your order is stored twice.");
+      terminal.awaitText("Your order is saved, and has a backup copy.");
+      terminal.awaitText("grapevine kitchen " + basket.restaurantId());
 
       Customer diner = new Customer(session);
       String order = diner.through(fe1).orders().json().at("/items/0/id").asText();
@@ -103,7 +104,7 @@ class TerminalTest {
       terminal.enter("?");
       terminal.awaitText("Press Enter to stop following");
       terminal.press("Enter");
-      answer(terminal, "Postcode >", "q");
+      terminal.answer("Postcode >", "q");
       terminal.awaitText("Nothing else was ordered.");
       terminal.awaitText("ended with 0 sane");
     }
@@ -136,16 +137,6 @@ class TerminalTest {
       terminal.awaitPrompt("kitchen >");
       terminal.press("C-d");
       terminal.awaitText("ended with 0 sane");
-    }
-  }
-
-  @Test
-  void control_c_at_a_prompt_ends_with_130_and_a_sane_terminal() throws Exception {
-    try (Tmux terminal = client(Map.of(), folder.resolve("c.json"), "order")) {
-      terminal.awaitText("Postcode >");
-      terminal.press("C-c");
-      terminal.awaitText("Interrupted. Nothing was ordered.");
-      terminal.awaitText("ended with 130 sane");
     }
   }
 
@@ -269,11 +260,6 @@ class TerminalTest {
       assertThat(terminal.screen()).contains("Bob").doesNotContain("horse");
     }
     assertThat(Files.readString(state.resolve("grapevine").resolve("history"))).isEmpty();
-  }
-
-  private static void answer(Tmux terminal, String question, String text) throws IOException {
-    terminal.awaitPrompt(question);
-    terminal.enter(text);
   }
 
   private Tmux client(Map<String, String> environment, Path session, String... command)

@@ -4,6 +4,7 @@ import static grapevine.client.endtoend.Polling.PATIENCE;
 import static grapevine.client.endtoend.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.client.ClientMain;
 import grapevine.common.ShortLivedJvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -45,16 +46,25 @@ final class Tmux implements AutoCloseable {
   /** Runs the client with these arguments in a window of this width. */
   static Tmux run(int width, Map<String, String> environment, String... arguments)
       throws IOException {
-    return start(width, script(environment, "", arguments));
+    return start(width, HEIGHT, script(ClientMain.class, environment, "", arguments));
+  }
+
+  /** Runs this main class in a window of 80 by 24. */
+  static Tmux runInUsualWindow(Class<?> main, Map<String, String> environment, String... arguments)
+      throws IOException {
+    return start(80, 24, script(main, environment, "", arguments));
   }
 
   /** The same with the standard output in a file. */
   static Tmux runInto(Path output, Map<String, String> environment, String... arguments)
       throws IOException {
-    return start(80, script(environment, " > " + quoted(output.toString()), arguments));
+    return start(
+        80,
+        HEIGHT,
+        script(ClientMain.class, environment, " > " + quoted(output.toString()), arguments));
   }
 
-  private static Tmux start(int width, String text) throws IOException {
+  private static Tmux start(int width, int height, String text) throws IOException {
     Tmux tmux = new Tmux(Files.createTempDirectory("grapevine-tmux"));
     Path script = tmux.folder.resolve("run.sh");
     Files.writeString(script, text);
@@ -67,7 +77,7 @@ final class Tmux implements AutoCloseable {
         "-x",
         "" + width,
         "-y",
-        "" + HEIGHT,
+        "" + height,
         "" + script,
         ";",
         "pipe-pane",
@@ -76,7 +86,7 @@ final class Tmux implements AutoCloseable {
   }
 
   private static String script(
-      Map<String, String> environment, String redirection, String... arguments) {
+      Class<?> main, Map<String, String> environment, String redirection, String... arguments) {
     StringBuilder script = new StringBuilder("#!/bin/sh\nexport LC_ALL=C.UTF-8\n");
     environment.forEach(
         (name, value) ->
@@ -88,7 +98,7 @@ final class Tmux implements AutoCloseable {
     words.add(
         quoted(
             System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))));
-    words.add("grapevine.client.ClientMain");
+    words.add(main.getName());
     for (String argument : arguments) {
       words.add(quoted(argument));
     }
@@ -143,6 +153,17 @@ final class Tmux implements AutoCloseable {
   /** The text on the screen, with wrapped lines joined. */
   String screen() throws IOException {
     return command("capture-pane", "-p", "-J");
+  }
+
+  /** All that was shown, including what has scrolled away. */
+  String transcript() throws IOException {
+    return command("capture-pane", "-p", "-J", "-S", "-");
+  }
+
+  /** Types the answer once the question is the last text on the screen. */
+  void answer(String question, String text) throws IOException {
+    awaitPrompt(question);
+    command("send-keys", "-l", text + "\r");
   }
 
   private static String words(String screen) {

@@ -69,7 +69,7 @@ class OrderWordsTest {
   void an_order_that_was_confirmed_twice_is_not_said_to_be_stored_once() {
     Order once = json("{'status':'PLACED','durability':1}").as(Order.class);
 
-    assertThat(OrderText.progress(SCREEN.formats(), once)).isEqualTo("PLACED, stored only once");
+    assertThat(OrderText.progress(SCREEN.formats(), once)).isEqualTo("PLACED, no backup copy yet");
     assertThat(OrderText.progress(SCREEN.formats(), once, true)).isEqualTo("PLACED");
   }
 

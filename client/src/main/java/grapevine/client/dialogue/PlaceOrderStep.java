@@ -114,7 +114,9 @@ record PlaceOrderStep(DialogueContext conversation) {
         }
         return placed(conversation.api().send(request).as(Order.class));
       } catch (GrapevineException failure) {
-        draft.outcomeUnknown |= failure.code().equals("OUTCOME_UNKNOWN");
+        if (failure.code().equals("OUTCOME_UNKNOWN")) {
+          draft.outcomeUnknown = true;
+        }
         draft.isPlacing = false;
         conversation.explain(failure);
         boolean retryHelps = ExitCode.of(failure) == ExitCode.UNREACHABLE;

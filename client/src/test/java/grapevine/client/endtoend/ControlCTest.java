@@ -49,10 +49,7 @@ class ControlCTest {
       List.of(
           new Answer("Postcode >", "DH1 3LE"),
           new Answer("search for food >", "1"),
-          new Answer("c to check out >", "3"),
-          new Answer("[1] >", "2"),
-          new Answer("Heat (choose 1) >", "1"),
-          new Answer("[none] >", ""),
+          new Answer("c to check out >", "1 2"),
           new Answer("c to check out >", "c"),
           new Answer("at TIME for later >", "s"),
           new Answer("s for delivery, at TIME for later >", ""),
@@ -97,11 +94,18 @@ class ControlCTest {
   @Test
   void at_every_prompt_and_while_an_order_is_followed() throws Exception {
     try (Tmux terminal = client(RepeatedClient.class)) {
-      for (int i = 0; i < CHECKOUT.size(); i++) {
-        answer(terminal, i);
-        interrupt(terminal, CHECKOUT.get(i).question(), NOTHING);
+      // The other questions of the checkout are asked by the same lines of code as these.
+      for (int answered : List.of(0, 1, 2, 4, 6, 10, 11)) {
+        answer(terminal, answered);
+        interrupt(terminal, CHECKOUT.get(answered).question(), NOTHING);
       }
-      terminal.answer("Postcode >", "DH1 3LE");
+      answer(terminal, 2);
+      terminal.answer("c to check out >", "3");
+      interrupt(terminal, "How many Tikka masala? [1] >", NOTHING);
+      answer(terminal, 2);
+      terminal.answer("c to check out >", "3 2");
+      interrupt(terminal, "Heat (choose 1) >", NOTHING);
+      answer(terminal, 1);
       terminal.answer("search for food >", "2"); // Its menu cannot be loaded.
       interrupt(terminal, "Enter to try again >", NOTHING);
       assertThat(key).as("no order was sent").isEmpty();

@@ -130,6 +130,7 @@ final class TerminalClients {
         "--front-end",
         cluster.settings.frontEndUrls(),
         isTraced ? List.of("--trace") : List.of(),
+        List.of("--cluster-key", cluster.key()),
         number == 1 ? List.of() : List.of("--session", session));
   }
 

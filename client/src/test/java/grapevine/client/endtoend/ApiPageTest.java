@@ -61,6 +61,7 @@ class ApiPageTest {
   private final Map<String, String> variables = new TreeMap<>();
   private final List<String> requests = new ArrayList<>();
   private int answersChecked;
+  private String streamedStatus = "";
   private @Nullable HttpResponse<String> answer;
 
   /** The answer whose headers curl has written to a file. */
@@ -182,7 +183,7 @@ class ApiPageTest {
   }
 
   private void checkEvent(String shown) throws IOException {
-    Map<String, String> real = nextEvent();
+    Map<String, String> real = nextEventWithNewStatus();
     for (String line : shown.lines().toList()) {
       String[] field = line.split(": ", 2);
       String value = real.getOrDefault(field[0], "");
@@ -193,6 +194,18 @@ class ApiPageTest {
       }
     }
     answersChecked++;
+  }
+
+  /** The page leaves out events that change other fields of the order, such as {@code settled}. */
+  private Map<String, String> nextEventWithNewStatus() throws IOException {
+    String before = streamedStatus;
+    Map<String, String> event;
+    do {
+      event = nextEvent();
+      String data = event.getOrDefault("data", "");
+      streamedStatus = Json.mapper().readTree(data).findPath("status").asText();
+    } while (streamedStatus.equals(before));
+    return event;
   }
 
   private Map<String, String> nextEvent() throws IOException {

@@ -8,4 +8,10 @@ root=$(CDPATH='' cd -P -- "$(dirname "$0")/.." && pwd)
 . "$root/scripts/java.sh"
 
 find_java
-if [ "${1-}" != --check ]; then build_if_stale replica frontend client "$@"; elif is_stale replica frontend client; then exit 1; fi
+if [ "${1-}" = --check ]; then
+  if is_stale replica frontend client; then exit 1; fi
+  exit 0
+fi
+# The playground's stand-in has few files of its own. Built later, it would compile the shared ones again.
+if [ $# -eq 0 ] && [ -e "$root/standin/pom.xml" ] && is_stale replica frontend client; then set -- standin; fi
+build_if_stale replica frontend client "$@"

@@ -84,8 +84,13 @@ is_stale() {
   return 1
 }
 
+# Builds those of the parts that are stale.
 build_if_stale() { # parts
-  is_stale "$@" || return 0
+  for wanted in "$@"; do
+    shift
+    ! is_stale "$wanted" || set -- "$@" "$wanted"
+  done
+  [ $# -gt 0 ] || return 0
   if [ ! -e "$root/pom.xml" ]; then
     echo "grapevine: jars are missing in $root, and there are no sources to build them from; unpack the package again" >&2
     exit 1

@@ -2,6 +2,7 @@ package grapevine.launcher;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,12 +66,16 @@ final class ClusterConfig {
       country=
       time_zone=
       random_statuses=
+      postcodes_url=
+      overpass_url=
+      fsa_url=
       """;
 
   private static final String STRIPE = "stripe_";
 
   /** Matches the settings that are written only if they are set. */
-  private static final String OPTIONAL = "stripe_.*|mail_.*|country|time_zone|random_statuses";
+  private static final String OPTIONAL =
+      "stripe_.*|mail_.*|.*_url|country|time_zone|random_statuses";
 
   /** How likely a replica manager is to be OVERLOADED or OFFLINE in any one second. */
   private static final String RANDOM_STATUS_PROBABILITY = "0.3";
@@ -308,6 +313,13 @@ final class ClusterConfig {
     return list(frontEnds(), this::url);
   }
 
+  /** The same for a client, counted from 1. Each begins at the next front end, to spread them. */
+  String frontEndUrlsOfClient(int number) {
+    List<String> names = new ArrayList<>(frontEnds());
+    Collections.rotate(names, 1 - number);
+    return list(names, this::url);
+  }
+
   /** The arguments of {@code ./grapevine} that start this process. */
   List<String> arguments(String name, Path data) {
     if (name.equals(STAND_IN)) {
@@ -328,6 +340,9 @@ final class ClusterConfig {
         option.accept("--join", list(others, this::url));
       }
       option.accept("--providers", number("live") == 1 ? "auto" : ifNamed("live", "offline"));
+      option.accept("--postcodes-url", values.get("postcodes_url"));
+      option.accept("--overpass-url", values.get("overpass_url"));
+      option.accept("--fsa-url", values.get("fsa_url"));
       option.accept("--catalogue", hasDemo() ? ifNamed("demo", "demo") : "none");
       option.accept("--country", values.get("country"));
       option.accept("--time-zone", values.get("time_zone"));
@@ -409,6 +424,7 @@ final class ClusterConfig {
       case "tls_certificate", "tls_key", "trusted_proxy" -> ".*";
       case "stripe_key_file", "stripe_webhook_secret_file", "stripe_url" -> ".*";
       case "mail_server", "mail_user", "mail_password_file" -> ".*";
+      case "postcodes_url", "overpass_url", "fsa_url" -> ".*";
       case "country", "time_zone" -> ".*";
       case "added", "retired", "frontend_gaps" -> "( *[0-9]{1,2}\\b)* *";
       default -> "[0-9]{1,5}";

@@ -84,6 +84,9 @@ final class LauncherOptions {
       case "--fan-out" -> set("fan_out", number(option, value(option), 1, 9));
       case "--live" -> set("live", 1);
       case "--offline" -> set("live", 0);
+      case "--postcodes-url" -> set("postcodes_url", providerUrl(option));
+      case "--overpass-url" -> set("overpass_url", providerUrl(option));
+      case "--fsa-url" -> set("fsa_url", providerUrl(option));
       case "--demo" -> set("demo", 1);
       case "--no-demo" -> set("demo", 0);
       case "--country" -> set("country", country(option));
@@ -198,6 +201,15 @@ final class LauncherOptions {
               .formatted(option, typed));
     }
     return typed.equals("none") ? typed : code;
+  }
+
+  /** The address is kept, so one that replica managers refuse would stop later starts too. */
+  private String providerUrl(String option) {
+    String url = line(option);
+    if (!url.matches("none|https?://[^\\s/@?#]+(/[^\\s?#]*)?")) {
+      throw wrong(option + " must consist of http:// or https://, a host and a path, or be none");
+    }
+    return url;
   }
 
   private String mailServer(String option) {

@@ -5,9 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -24,6 +26,9 @@ final class StartCommand {
   private final LocalCluster cluster;
   private final LauncherOptions options;
   private final Path data;
+
+  /** Whether nothing ran before this command. Otherwise the cluster outlives it. */
+  private boolean ownsCluster;
 
   StartCommand(LocalCluster cluster, LauncherOptions options) {
     this.cluster = cluster;
@@ -65,6 +70,7 @@ final class StartCommand {
     }
     prepareData();
     cluster.lock();
+    ownsCluster = cluster.processes.running(cluster.processes.known()).isEmpty();
     for (String name : missing) {
       cluster.refuseBusyPort(name);
     }
@@ -236,20 +242,30 @@ final class StartCommand {
       // A client handles Ctrl-C itself.
       return clients > 0 ? clients(clients).run() : watchUntilSignal();
     } finally {
-      System.err.println("Stopping " + String.join(" ", cluster.started) + " ...");
-      cluster.stop(cluster.started);
+      Set<String> owned = ownedProcesses();
+      System.err.println("Stopping " + String.join(" ", owned) + " ...");
+      cluster.stop(owned);
     }
   }
 
+  /** What this command has started, and what other commands have added to its cluster since. */
+  private Set<String> ownedProcesses() {
+    Set<String> owned = new LinkedHashSet<>(cluster.started);
+    if (ownsCluster) {
+      owned.addAll(cluster.processes.known());
+    }
+    return owned;
+  }
+
   private TerminalClients clients(int count) {
-    return new TerminalClients(cluster, count, options.isTraced);
+    return new TerminalClients(cluster, count, options.isTraced, ownsCluster);
   }
 
   private int watchUntilSignal() throws IOException {
     System.out.println("  stop    Ctrl-C");
     Map<String, Stopwatch> stopped = new TreeMap<>();
     while (!ShutdownSignalHandler.hasArrived()) {
-      for (String name : List.copyOf(cluster.started)) {
+      for (String name : ownedProcesses()) {
         if (cluster.processes.isRunning(name)) {
           stopped.remove(name);
         } else if (stopped.putIfAbsent(name, new Stopwatch()) == null

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +30,30 @@ class ClusterConfigTest {
       """;
 
   private final ClusterConfig changed = new ClusterConfig(CHANGED);
+
+  @Test
+  void each_client_begins_at_the_next_front_end() {
+    String second = "http://127.0.0.1:9001";
+    String third = "http://127.0.0.1:9002";
+    assertThat(changed.frontEndUrlsOfClient(1)).isEqualTo(second + "," + third);
+    assertThat(changed.frontEndUrlsOfClient(2)).isEqualTo(third + "," + second);
+    assertThat(changed.frontEndUrlsOfClient(3)).isEqualTo(second + "," + third);
+  }
+
+  @Test
+  void the_addresses_of_the_external_apis_are_kept_until_none() {
+    for (String option : List.of("--postcodes-url", "--overpass-url", "--fsa-url")) {
+      ClusterConfig kept =
+          new ClusterConfig(withOption(changed, option, "http://api.test/x").text());
+      assertThat(kept.arguments("rm1", Path.of("d"))).containsSequence(option, "http://api.test/x");
+      assertThat(withOption(kept, option, "none").text()).isEqualTo(CHANGED);
+      assertThatThrownBy(() -> withOption(kept, option, "api.test")).hasMessageContaining(option);
+    }
+  }
+
+  private static ClusterConfig withOption(ClusterConfig before, String option, String value) {
+    return before.with(new LauncherOptions(Path.of("."), option, value).settings);
+  }
 
   @Test
   void a_released_file_is_written_as_it_was_read() {

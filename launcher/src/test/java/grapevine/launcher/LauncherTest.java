@@ -167,6 +167,30 @@ class LauncherTest {
   }
 
   @Test
+  void the_launcher_also_stops_what_was_added_to_its_cluster() throws Exception {
+    Process launcher = release.command("./launch.sh", "--port", port, 1, 1, 0).start();
+    try {
+      Iterator<String> lines = launcher.inputReader(StandardCharsets.UTF_8).lines().iterator();
+      skipTo("Ctrl-C", lines);
+      launch(0, "--add-frontend");
+      assertThat(processes.isRunning("fe2")).isTrue();
+      launcher.toHandle().destroy();
+      assertThat(launcher.waitFor()).isZero();
+      assertThat(processes.known()).isEmpty();
+    } finally {
+      launcher.destroyForcibly();
+    }
+  }
+
+  @Test
+  void leaving_a_client_leaves_the_processes_of_a_detached_cluster_alone() throws Exception {
+    start(1, 2);
+    processes.stop(List.of("rm2"));
+    assertThat(launch(StandIn.CLIENT_EXIT_CODE)).contains("stops only rm2", "Stopping rm2 ...");
+    assertThat(processes.running(processes.known())).containsExactly("fe1", "rm1");
+  }
+
+  @Test
   void a_process_that_ends_while_starting_shows_its_log() throws Exception {
     release.writeJar("replica", "Missing");
     assertThat(launch(1, "--port", port, 1, 1))

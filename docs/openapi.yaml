@@ -9395,7 +9395,7 @@ components:
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [NO_REPLICA_AVAILABLE, OVERLOADED, NOT_COVERED, UPGRADE_UNDER_WAY]}}}]}}}
     UnavailableOrAwaited:
-      description: Nothing was changed. PROVIDER_UNAVAILABLE means that data is being fetched from an external provider. Try again soon.
+      description: Nothing was changed. PROVIDER_UNAVAILABLE means that data is being fetched from an external provider, or that the provider fails. Try again soon.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
         Retry-After: {$ref: '#/components/headers/RetryAfter'}}

@@ -37,6 +37,7 @@ import grapevine.frontend.api.photos.PhotoApi;
 import grapevine.frontend.api.places.AddressApi;
 import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.api.places.PlaceApi;
+import grapevine.frontend.api.places.PostcodeProviderStatus;
 import grapevine.frontend.api.restaurants.RestaurantRoutes;
 import grapevine.frontend.api.reviews.ReviewApi;
 import grapevine.frontend.api.shops.InitialShopSlug;
@@ -122,7 +123,10 @@ final class PublicApi {
 
     Predicate<ApiRequest> isOfStaff = request -> authenticator.isOfStaff(request, sessions);
     Router router = new Router(requests, OpenApiRoute.ALL, isOfStaff);
-    OpenDataQueries openData = new OpenDataQueries(loop.clock());
+    OpenDataQueries openData =
+        new OpenDataQueries(
+            loop.clock(),
+            new PostcodeProviderStatus(loop::view, feed.port(), feed::urlOf, loop.clock()));
     DeliveryApi deliveries = new DeliveryApi(calls, openData);
     new WatchApi(calls, streams, deliveries, isOfStaff).addTo(router);
     RestaurantRoutes.addTo(router, calls, operators, openData, InitialShopSlug::giveTo);

@@ -128,6 +128,20 @@ class OpenDataTest {
     }
   }
 
+  @Test
+  void an_error_of_the_provider_is_reported_as_one() throws Exception {
+    try (FakeOpenDataServer hosts = new FakeOpenDataServer();
+        RunningCluster cluster =
+            new RunningCluster(folder, 1, 1, name -> hosts.settings(name, OpenDataMode.LIVE))) {
+      hosts.become(Behaviour.FAILS);
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(search(cluster.frontEnd(1), POSTCODE).json().path("detail").asText())
+                      .contains("The postcode service answers with an error"));
+    }
+  }
+
   private RunningCluster cluster(FakeOpenDataServer hosts) throws Exception {
     return new RunningCluster(folder, 3, 2, name -> hosts.settings(name, OpenDataMode.AUTO));
   }

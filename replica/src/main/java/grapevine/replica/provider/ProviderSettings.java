@@ -1,5 +1,6 @@
 package grapevine.replica.provider;
 
+import grapevine.common.release.ProcessRelease;
 import grapevine.ordering.places.OpenDataMode;
 import java.net.URI;
 import java.util.Locale;
@@ -85,7 +86,9 @@ public record ProviderSettings(
 
   /** Overpass refuses the default user agents of HTTP libraries. */
   String userAgent() {
-    return "Grapevine/0.1 (food-ordering backend"
+    return "Grapevine/"
+        + ProcessRelease.HERE
+        + " (food-ordering backend"
         + contact.map(text -> "; contact " + text).orElse("")
         + ")";
   }

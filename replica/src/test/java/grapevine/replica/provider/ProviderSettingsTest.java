@@ -3,6 +3,7 @@ package grapevine.replica.provider;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import grapevine.common.release.ProcessRelease;
 import grapevine.ordering.places.OpenDataMode;
 import java.net.URI;
 import java.util.Optional;
@@ -37,11 +38,14 @@ class ProviderSettingsTest {
   }
 
   @Test
-  void each_request_names_the_project_and_the_contact() {
+  void each_request_names_the_project_its_release_and_the_contact() {
     assertThat(settings(Optional.of("ops@example.org")).userAgent())
-        .isEqualTo("Grapevine/0.1 (food-ordering backend; contact ops@example.org)");
+        .isEqualTo(
+            "Grapevine/"
+                + ProcessRelease.HERE
+                + " (food-ordering backend; contact ops@example.org)");
     assertThat(ProviderSettings.OFFLINE.userAgent())
-        .isEqualTo("Grapevine/0.1 (food-ordering backend)");
+        .isEqualTo("Grapevine/" + ProcessRelease.HERE + " (food-ordering backend)");
   }
 
   @Test

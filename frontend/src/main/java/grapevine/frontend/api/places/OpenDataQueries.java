@@ -4,6 +4,7 @@ import grapevine.common.LruMaps;
 import grapevine.common.time.HostClock;
 import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.ApiCallContext.QueryResult;
+import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
 import grapevine.ordering.places.OpenDataFetchUpdate;
@@ -38,12 +39,14 @@ public final class OpenDataQueries {
   private static final int REMEMBERED = 10_000;
 
   private final HostClock clock;
+  private final PostcodeProviderStatus provider;
   private final Semaphore places = new Semaphore(WAITING_MAX);
   private final Map<String, Long> wantedAt = LruMaps.map(REMEMBERED);
   private long minute;
   private int wantedThisMinute;
 
-  public OpenDataQueries(HostClock clock) {
+  public OpenDataQueries(HostClock clock, PostcodeProviderStatus provider) {
+    this.provider = provider;
     this.clock = clock;
   }
 
@@ -56,7 +59,9 @@ public final class OpenDataQueries {
   /** The same, when the query has been answered once. */
   public <A extends Answer> CompletableFuture<QueryResult<A>> best(
       ApiCallContext call, Query<A> query, QueryResult<Answer> first) {
-    return better(call, query, first).thenApply(seen -> ApiCallContext.understood(query, seen));
+    return better(call, query, first)
+        .thenCompose(this::withFailure)
+        .thenApply(seen -> ApiCallContext.understood(query, seen));
   }
 
   /** Where a postcode is. Empty if nobody tells it in time. Refuses only one that cannot exist. */
@@ -81,6 +86,32 @@ public final class OpenDataQueries {
     }
     long until = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS_MAX);
     return again(call, query, first, until).whenComplete((seen, failure) -> places.release());
+  }
+
+  /** A replica manager says that a postcode is being looked up, even if the lookup has failed. */
+  private CompletableFuture<QueryResult<Answer>> withFailure(QueryResult<Answer> seen) {
+    if (!(seen.plain() instanceof Answer.NotFound missing)
+        || !missing.code().equals(ProblemCode.PROVIDER_UNAVAILABLE.name())) {
+      return CompletableFuture.completedFuture(seen);
+    }
+    return provider
+        .failure()
+        .thenApply(
+            failure ->
+                failure
+                    .map(
+                        reason ->
+                            new QueryResult<Answer>(
+                                new Answer.NotFound(missing.code(), failureText(reason)),
+                                seen.durability()))
+                    .orElse(seen));
+  }
+
+  private static String failureText(String reason) {
+    boolean isSilent = reason.equals("TIMEOUT") || reason.equals("CONNECTION");
+    return isSilent
+        ? "The postcode service does not answer. Nothing was changed. Try again later."
+        : "The postcode service answers with an error. Nothing was changed. Try again later.";
   }
 
   private CompletableFuture<QueryResult<Answer>> again(

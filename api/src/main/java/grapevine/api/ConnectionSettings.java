@@ -27,24 +27,28 @@ import okhttp3.HttpUrl;
 public final class ConnectionSettings {
   private static final int FRONT_ENDS_MAX = 16;
   private static final Duration TIMEOUT_MAX = Duration.ofMinutes(5);
+  private static final Duration DISCOVERY_PAUSE = Duration.ofSeconds(3);
 
   private final List<HttpUrl> frontEnds;
   private final Duration timeout;
   private final Path sessionFile;
   private final Consumer<String> notices;
   private final Consumer<String> trace;
+  private final boolean discovers;
 
   private ConnectionSettings(
       List<HttpUrl> frontEnds,
       Duration timeout,
       Path sessionFile,
       Consumer<String> notices,
-      Consumer<String> trace) {
+      Consumer<String> trace,
+      boolean discovers) {
     this.frontEnds = frontEnds;
     this.timeout = timeout;
     this.sessionFile = sessionFile;
     this.notices = notices;
     this.trace = trace;
+    this.discovers = discovers;
   }
 
   /**
@@ -63,7 +67,8 @@ public final class ConnectionSettings {
         Duration.ofSeconds(5),
         null,
         line -> Grapevine.LOGGER.log(System.Logger.Level.INFO, line),
-        null);
+        null,
+        false);
   }
 
   /**
@@ -76,7 +81,7 @@ public final class ConnectionSettings {
     if (newTimeout.toMillis() < 1 || newTimeout.compareTo(TIMEOUT_MAX) > 0) {
       throw new IllegalArgumentException("the timeout must be from 1 ms to 5 minutes");
     }
-    return new ConnectionSettings(frontEnds, newTimeout, sessionFile, notices, trace);
+    return new ConnectionSettings(frontEnds, newTimeout, sessionFile, notices, trace, discovers);
   }
 
   /**
@@ -85,7 +90,8 @@ public final class ConnectionSettings {
    * its owner can read it. The terminal client's {@code --session} takes such a file too.
    */
   public ConnectionSettings withSessionFile(Path file) {
-    return new ConnectionSettings(frontEnds, timeout, Objects.requireNonNull(file), notices, trace);
+    return new ConnectionSettings(
+        frontEnds, timeout, Objects.requireNonNull(file), notices, trace, discovers);
   }
 
   /**
@@ -94,7 +100,7 @@ public final class ConnectionSettings {
    */
   public ConnectionSettings withNotices(Consumer<String> listener) {
     return new ConnectionSettings(
-        frontEnds, timeout, sessionFile, Objects.requireNonNull(listener), trace);
+        frontEnds, timeout, sessionFile, Objects.requireNonNull(listener), trace, discovers);
   }
 
   /**
@@ -103,7 +109,16 @@ public final class ConnectionSettings {
    */
   public ConnectionSettings withTrace(Consumer<String> listener) {
     return new ConnectionSettings(
-        frontEnds, timeout, sessionFile, notices, Objects.requireNonNull(listener));
+        frontEnds, timeout, sessionFile, notices, Objects.requireNonNull(listener), discovers);
+  }
+
+  /**
+   * Also uses front ends that are added to the cluster later, for a program that runs for long. A
+   * thread asks the cluster for them every three seconds. They get the session too, but never over
+   * plain HTTP if all given front ends use https.
+   */
+  public ConnectionSettings withDiscovery() {
+    return new ConnectionSettings(frontEnds, timeout, sessionFile, notices, trace, true);
   }
 
   /** Reads the session file, if there is one. */
@@ -111,13 +126,18 @@ public final class ConnectionSettings {
     Set<String> urls = frontEnds.stream().map(HttpUrl::toString).collect(Collectors.toSet());
     CurrentSession session =
         sessionFile == null ? new CurrentSession() : new SessionFile(sessionFile, urls, notices);
-    return new FrontEndFailover(
-        frontEnds,
-        session,
-        timeout,
-        notices,
-        trace == null ? loggedTrace() : trace,
-        FrontEndFailover.Pause.SLEEPING);
+    FrontEndFailover failover =
+        new FrontEndFailover(
+            frontEnds,
+            session,
+            timeout,
+            notices,
+            trace == null ? loggedTrace() : trace,
+            FrontEndFailover.Pause.SLEEPING);
+    if (discovers) {
+      failover.discoverEvery(DISCOVERY_PAUSE);
+    }
+    return failover;
   }
 
   /** A trace costs the front end time, so it is asked for only if somebody reads it. */

@@ -328,6 +328,14 @@ public final class Grapevine implements AutoCloseable {
   }
 
   /**
+   * The URLs of the front ends in use: those that were given, and those that {@link
+   * ConnectionSettings#withDiscovery} has found.
+   */
+  public List<String> frontEnds() {
+    return frontEnds.urls().stream().map(Object::toString).toList();
+  }
+
+  /**
    * Asks one front end once, for an answer that the program can do without, such as suggestions
    * while somebody types.
    *

@@ -22,6 +22,13 @@ class AccountCommandsTest extends ClientTestBase {
           + "}";
 
   @Test
+  void a_logout_without_a_login_says_so_and_asks_nobody() {
+    assertThat(client.runFirst("logout")).isZero();
+    assertThat(client.out + client.err).isEqualToIgnoringNewLines("You were not logged in.");
+    assertThat(client.first.getRequestCount()).isZero();
+  }
+
+  @Test
   void a_login_is_stored_and_sent_until_logout() throws Exception {
     client.first.enqueue(json(201, LOGGED_IN).build());
     client.respond("{\"items\":[]}");

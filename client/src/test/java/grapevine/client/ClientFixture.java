@@ -205,7 +205,14 @@ public final class ClientFixture implements BeforeEachCallback, AfterEachCallbac
             () -> typed == null ? LineSource.of(input) : typed,
             typed != null,
             screen,
-            Map.of("GRAPEVINE_FRONT_ENDS", frontEnds, "HOME", folder.get().toString()),
+            // The questions for further front ends would use up the queued responses.
+            Map.of(
+                "GRAPEVINE_DISCOVERY",
+                "off",
+                "GRAPEVINE_FRONT_ENDS",
+                frontEnds,
+                "HOME",
+                folder.get().toString()),
             new WaitIndicator(screen.err(), false));
     int exitCode = RootCommand.run(terminal, all.toArray(String[]::new));
     out = outBytes.toString(StandardCharsets.UTF_8);

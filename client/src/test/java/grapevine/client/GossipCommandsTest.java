@@ -26,6 +26,18 @@ class GossipCommandsTest extends ClientTestBase {
       "outcome":{"before":{"rm2":4},"after":{"rm2":5}}}]}]}""";
 
   @Test
+  void slow_advises_no_key_when_a_replica_manager_is_late() {
+    client.becomeGuest();
+    client.respond(CLUSTER);
+    client.first.enqueue(problem(504, "OUTCOME_UNKNOWN"));
+    client.first.enqueue(problem(504, "OUTCOME_UNKNOWN"));
+
+    assertThat(client.runFirst("cluster", "slow", "400")).isEqualTo(7);
+
+    assertThat(client.errText).contains("safe to repeat this command").doesNotContain("--key");
+  }
+
+  @Test
   void a_traced_command_prints_gossip_on_stderr_and_leaves_its_json_alone() {
     AtomicInteger polls = new AtomicInteger();
     client.steps = () -> json(200, polls.getAndIncrement() == 0 ? "{}" : GOSSIP).build();

@@ -5,6 +5,7 @@ import static grapevine.client.ClientFixture.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import mockwebserver3.MockResponse;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands that import and export menu files. */
 class MenuFileCommandsTest extends ClientTestBase {
-  private static final ByteString FILE = ByteString.decodeHex("ff00feefbbbf0a");
+  private static final ByteString FILE = ByteString.decodeHex("504b0304ff00feefbbbf0a");
   private static final String UNDERSTOOD =
       """
       {"dishes":[{"section":"Puddings","name":"Crème brûlée","description":null,"pricePence":420,\
@@ -28,6 +29,12 @@ class MenuFileCommandsTest extends ClientTestBase {
       "name":"Tea","pricePence":150,"options":[]}],\
       "left":[{"row":6,"name":"Soup of the day","reason":"PRICE_MISSING"},\
       {"row":null,"name":null,"reason":"NAME_MISSING"}],"reading":{}}\
+      """;
+
+  private static final String SPELLINGS =
+      """
+      {"spellings":[{"encoding":"windows-1252","words":["Crème"]},\
+      {"encoding":"windows-1250","words":["Crčme"]}]}\
       """;
 
   private Path menu;
@@ -52,6 +59,32 @@ class MenuFileCommandsTest extends ClientTestBase {
     assertThat(request.getBody()).isEqualTo(FILE);
     assertThat(request.getHeaders().get("Content-Type")).isEqualTo("application/octet-stream");
     assertThat(request.getHeaders().get("Idempotency-Key")).isNull();
+  }
+
+  @Test
+  void a_person_chooses_the_encoding_of_a_file_that_names_none() throws Exception {
+    client.typed = new TypedAnswers("7", "2");
+    client.respond(SPELLINGS, "{\"added\":1,\"reading\":{}}");
+    assertThat(client.runFirst("dish", "import", "r-1", doubtfulFile())).isZero();
+    assertThat(client.err).contains("1. Crème", "2. Crčme");
+    assertThat(client.first.takeRequest().getTarget()).endsWith("?dryRun=true");
+    assertThat(client.first.takeRequest().getTarget()).endsWith("?encoding=windows-1250");
+  }
+
+  @Test
+  void a_script_saves_no_guessed_encoding_and_names_one_instead() throws Exception {
+    client.respond(SPELLINGS, "{\"added\":1,\"reading\":{}}");
+    assertThat(client.runFirst("dish", "import", "r-1", doubtfulFile())).isEqualTo(2);
+    assertThat(client.errText).contains("Crème (--encoding windows-1252)", "nothing was imported");
+    assertThat(client.first.takeRequest().getTarget()).endsWith("?dryRun=true");
+
+    assertThat(client.runFirst("dish", "import", "r-1", doubtfulFile(), "--encoding=windows-1252"))
+        .isZero();
+    assertThat(client.first.takeRequest().getTarget()).endsWith("?encoding=windows-1252");
+  }
+
+  private String doubtfulFile() throws IOException {
+    return Files.writeString(menu, "Crème,4.20", StandardCharsets.ISO_8859_1).toString();
   }
 
   @Test

@@ -56,6 +56,7 @@ final class FrontEndConnection {
   private static final Duration SIDE_SILENCE_LIMIT = Duration.ofSeconds(8);
 
   private final Object joining = new Object();
+  private final OrderStorageTrace storage = new OrderStorageTrace();
   private final AtomicReference<OkHttpClient> http;
   private final CurrentSession session;
   private final Consumer<String> verbose;
@@ -173,7 +174,9 @@ final class FrontEndConnection {
 
   /** With --trace, prints where an order is stored. Does nothing for other answers. */
   void reportStorage(JsonNode answer) {
-    TraceLines.storage(answer).ifPresent(verbose);
+    if (verbose != FrontEndFailover.SILENT) {
+      storage.lineOf(answer).ifPresent(verbose);
+    }
   }
 
   /**

@@ -28,7 +28,7 @@ public final class FrontEndFailover implements AutoCloseable {
   private static final int ROUNDS_MAX = 2;
   private static final Duration PAUSE_MAX = Duration.ofSeconds(2);
 
-  private final List<HttpUrl> urls;
+  private final KnownFrontEnds frontEnds;
   private final CurrentSession session;
   private final FrontEndConnection connection;
   private final Consumer<String> notice;
@@ -37,7 +37,10 @@ public final class FrontEndFailover implements AutoCloseable {
   private final Duration timeout;
   private final List<KitchenSides> kitchens = new CopyOnWriteArrayList<>();
 
-  private volatile int preferred;
+  private volatile HttpUrl preferred;
+
+  /** Null unless the client learns of further front ends. */
+  private volatile FrontEndDiscovery discovery;
 
   /** Sleeps between two rounds of attempts. Tests replace it, so that they need not wait. */
   public interface Pause {
@@ -54,13 +57,20 @@ public final class FrontEndFailover implements AutoCloseable {
       Consumer<String> notice,
       Consumer<String> verbose,
       Pause pause) {
-    this.urls = List.copyOf(urls);
+    this.frontEnds = new KnownFrontEnds(urls);
+    this.preferred = urls.get(0);
     this.session = session;
     this.connection = new FrontEndConnection(session, timeout, verbose);
     this.notice = notice;
     this.verbose = verbose;
     this.pause = pause;
     this.timeout = timeout;
+  }
+
+  /** From now on, also uses the front ends that the cluster names. Call it at most once. */
+  public void discoverEvery(Duration pause) {
+    discovery = new FrontEndDiscovery(frontEnds);
+    discovery.repeatEvery(pause);
   }
 
   /**
@@ -168,8 +178,12 @@ public final class FrontEndFailover implements AutoCloseable {
             .toList());
   }
 
-  List<HttpUrl> urls() {
-    return urls;
+  public List<HttpUrl> urls() {
+    return frontEnds.all();
+  }
+
+  KnownFrontEnds known() {
+    return frontEnds;
   }
 
   /** The same caller at one front end. No member covers the causal tokens of two sides. */
@@ -200,7 +214,7 @@ public final class FrontEndFailover implements AutoCloseable {
       Consumer<Boolean> onConnection,
       Consumer<RuntimeException> onEnd) {
     return new LiveStream(
-        urls,
+        frontEnds,
         connection,
         session,
         feed,
@@ -215,7 +229,7 @@ public final class FrontEndFailover implements AutoCloseable {
   /** Sends a call once and prints nothing, for answers that the client can do without. */
   public Optional<Answer> askQuietly(Call call) {
     CallAttemptResult attempt =
-        connection.attempt(urls.get(preferred), call, session.session().login());
+        connection.attempt(frontEnds.startingAt(preferred).get(0), call, session.session().login());
     return attempt instanceof CallAttemptResult.Answered answered
         ? Optional.of(answered.answer())
         : Optional.empty();
@@ -253,9 +267,9 @@ public final class FrontEndFailover implements AutoCloseable {
     Problem last = null;
     for (int round = 1; round <= ROUNDS_MAX; round++) {
       Duration retryAfter = null;
-      int at = preferred; // other threads may change it
-      for (int i = 0; i < urls.size(); i++, at = (at + 1) % urls.size()) {
-        CallAttemptResult attempt = attemptWithSession(urls.get(at), call, login, lost);
+      List<HttpUrl> urls = frontEnds.startingAt(preferred); // other threads may change both
+      for (int i = 0; i < urls.size(); i++) {
+        CallAttemptResult attempt = attemptWithSession(urls.get(i), call, login, lost);
         if (attempt instanceof CallAttemptResult.Answered answered) {
           return answered.answer();
         }
@@ -268,7 +282,7 @@ public final class FrontEndFailover implements AutoCloseable {
         }
         lost |= attempt instanceof CallAttemptResult.OutcomeUnknown;
         last = ((CallAttemptResult.Failed) attempt).problem();
-        goToNext(at, last, i + 1 < urls.size());
+        goToNext(urls.get(i), urls.get((i + 1) % urls.size()), last, i + 1 < urls.size());
       }
       if (round < ROUNDS_MAX && !waitForAnotherRound(retryAfter, lost, call)) {
         break;
@@ -277,12 +291,10 @@ public final class FrontEndFailover implements AutoCloseable {
     throw failure(last, call, lost);
   }
 
-  private void goToNext(int at, Problem problem, boolean anotherIsLeft) {
-    HttpUrl failed = urls.get(at);
-    int next = (at + 1) % urls.size();
+  private void goToNext(HttpUrl failed, HttpUrl next, Problem problem, boolean anotherIsLeft) {
     preferred = next;
     String why = problem.status() == 0 ? problem.detail() : failed + ": " + problem.title();
-    verbose.accept(anotherIsLeft ? why + "; trying " + urls.get(next) : why);
+    verbose.accept(anotherIsLeft ? why + "; trying " + next : why);
     notice.accept(problem.title() + (anotherIsLeft ? "; trying another server" : ""));
   }
 
@@ -366,6 +378,9 @@ public final class FrontEndFailover implements AutoCloseable {
 
   @Override
   public void close() {
+    if (discovery != null) {
+      discovery.close();
+    }
     connection.close();
   }
 

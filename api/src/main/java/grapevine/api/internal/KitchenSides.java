@@ -219,11 +219,7 @@ final class KitchenSides implements AutoCloseable {
   private void followOthers(JsonNode report) {
     HttpUrl watched =
         own.isSilentFor(DOUBT_NANOS) ? null : HttpUrl.parse(report.path("frontEnd").asText());
-    boolean needsTls = frontEnds.urls().stream().allMatch(HttpUrl::isHttps);
-    Stream<HttpUrl> named =
-        own.members("otherFrontEnds")
-            .map(HttpUrl::parse)
-            .filter(url -> url != null && (url.isHttps() || !needsTls));
+    Stream<HttpUrl> named = frontEnds.known().acceptable(own.members("otherFrontEnds"));
     for (HttpUrl url : Stream.concat(frontEnds.urls().stream(), named).toList()) {
       if (!url.equals(watched) && !others.containsKey(url) && others.size() < OTHERS_MAX) {
         Side side = new Side(frontEnds.pinnedTo(url));

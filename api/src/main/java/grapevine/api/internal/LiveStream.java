@@ -3,12 +3,10 @@ package grapevine.api.internal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import okhttp3.HttpUrl;
 import okhttp3.Response;
@@ -20,11 +18,11 @@ import okio.BufferedSource;
  * The stream ends when it is closed, or when a front end rejects it permanently.
  */
 public final class LiveStream implements AutoCloseable {
-  private final List<HttpUrl> urls;
+  private final KnownFrontEnds frontEnds;
   private final FrontEndConnection connection;
   private final CurrentSession session;
   private final Predicate<Problem> mends;
-  private final IntConsumer onOpen;
+  private final Consumer<HttpUrl> onOpen;
   private final FrontEndFailover.Pause pause;
   private final Consumer<Boolean> onConnection;
   private final Thread thread;
@@ -39,22 +37,22 @@ public final class LiveStream implements AutoCloseable {
   /**
    * @param mends changes the session if that is why the stream was refused, and tells whether it
    *     did
-   * @param onOpen gets the index of each front end that opens the stream
+   * @param onOpen gets each front end that opens the stream
    * @param onConnection gets true when a front end opens the stream, and false when none does
    * @param onEnd gets a {@link RequestFailed} if the stream is refused, or what the watcher has
    *     thrown
    */
   LiveStream(
-      List<HttpUrl> urls,
+      KnownFrontEnds frontEnds,
       FrontEndConnection connection,
       CurrentSession session,
       EventStreamSubscription feed,
       Predicate<Problem> mends,
-      IntConsumer onOpen,
+      Consumer<HttpUrl> onOpen,
       FrontEndFailover.Pause pause,
       Consumer<Boolean> onConnection,
       Consumer<RuntimeException> onEnd) {
-    this.urls = urls;
+    this.frontEnds = frontEnds;
     this.connection = connection;
     this.session = session;
     this.mends = mends;
@@ -93,15 +91,18 @@ public final class LiveStream implements AutoCloseable {
   private void run(EventStreamSubscription feed, Consumer<RuntimeException> onEnd) {
     RuntimeException reason = null;
     try {
-      ReconnectBackoff backoff = new ReconnectBackoff(urls.size(), new Random());
+      ReconnectBackoff backoff = new ReconnectBackoff(frontEnds.all().size(), new Random());
       long failures = 0;
-      for (int i = 0; !isClosed; i = (i + 1) % urls.size()) {
+      boolean wasLost = false;
+      for (HttpUrl at = frontEnds.all().get(0); !isClosed; at = frontEnds.after(at)) {
         long startNanos = System.nanoTime();
-        Duration retryAfter = follow(urls.get(i), feed);
+        Duration retryAfter = follow(at, feed);
         failures = isConnected.getAndSet(false) ? 0 : failures + 1;
-        if (failures == urls.size() && !isClosed) {
+        boolean isLost = failures >= frontEnds.all().size() || (wasLost && failures > 0);
+        if (isLost && !wasLost && !isClosed) {
           onConnection.accept(false);
         }
+        wasLost = isLost;
         if (!isClosed) { // the watcher may have swallowed the interrupt
           pause.of(backoff.next(Duration.ofNanos(System.nanoTime() - startNanos), retryAfter));
         }
@@ -122,7 +123,7 @@ public final class LiveStream implements AutoCloseable {
     okhttp3.Call call = prepare(frontEnd, feed);
     try (Response response = call.execute()) {
       if (response.code() == 200) {
-        onOpen.accept(urls.indexOf(frontEnd));
+        onOpen.accept(frontEnd);
         if (!isConnected.getAndSet(true) && !isClosed) {
           onConnection.accept(true);
         }

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /**
  * Formats a call's trace for --trace: the statuses of the replica managers, those that the front
@@ -56,20 +55,6 @@ final class TraceLines {
       }
     }
     return lines;
-  }
-
-  /** Where an order is stored; empty if the answer is not an order. */
-  static Optional<String> storage(JsonNode answer) {
-    int disks = answer.path("durability").asInt();
-    if (disks == 0) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        "  order on disk at %d replica manager%s, %s"
-            .formatted(
-                disks,
-                disks == 1 ? "" : "s",
-                answer.path("settled").asBoolean() ? "settled everywhere" : "not yet settled"));
   }
 
   /** The header leaves out counters of 0. A learner should see one for each replica manager. */

@@ -185,12 +185,12 @@ class LiveStreamTest {
     CurrentSession session = new CurrentSession();
     stream =
         new LiveStream(
-            List.of(first.url("/"), second.url("/")),
+            new KnownFrontEnds(List.of(first.url("/"), second.url("/"))),
             new FrontEndConnection(session, PATIENCE, FrontEndFailover.SILENT),
             session,
             EventStreamSubscription.of(List.of(watches)),
             refusal -> false,
-            index -> {},
+            frontEnd -> {},
             duration -> {
               pauses.add(duration);
               goOn.acquire();

@@ -1,8 +1,11 @@
 package grapevine.client.command;
 
+import grapevine.api.GrapevineException;
 import grapevine.api.Request;
+import grapevine.client.json.ApiResponse;
 import grapevine.client.json.JsonCodec;
 import grapevine.client.json.SessionUser;
+import grapevine.client.request.Connection;
 import grapevine.client.request.Requests;
 import grapevine.client.text.AccountText;
 import java.util.ArrayList;
@@ -16,6 +19,8 @@ import picocli.CommandLine.Parameters;
 
 /** The commands for accounts, logins and registered names. */
 final class AccountCommand {
+  private static final ApiResponse NOT_LOGGED_IN = new ApiResponse("{\"loggedOut\":false}", false);
+
   private record Ownership(SessionUser.Account owner) {}
 
   private AccountCommand() {}
@@ -184,7 +189,25 @@ final class AccountCommand {
       footerHeading = "%nExample:%n",
       footer = {"  grapevine logout"})
   static void logout(@Mixin ApiCallMixin call) {
-    call.run(api -> api.logOut(), (screen, answer) -> List.of(screen.good("Logged out.")));
+    call.run(
+        AccountCommand::logOutIfLoggedIn,
+        (screen, answer) ->
+            List.of(
+                answer.equals(NOT_LOGGED_IN)
+                    ? "You were not logged in."
+                    : screen.good("Logged out.")));
+  }
+
+  private static ApiResponse logOutIfLoggedIn(Connection api) {
+    try {
+      return api.isLoggedIn() ? api.logOut() : NOT_LOGGED_IN;
+    } catch (GrapevineException e) {
+      // The library forgets a login that the cluster refuses, such as one that has expired.
+      if (api.isLoggedIn()) {
+        throw e;
+      }
+      return NOT_LOGGED_IN;
+    }
   }
 
   @Command(

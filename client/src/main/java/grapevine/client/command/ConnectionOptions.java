@@ -63,13 +63,18 @@ final class ConnectionOptions {
   }
 
   Connection connect(UserTerminal terminal) {
-    return connect(terminal, verbose, () -> true);
+    return connect(terminal, frontEnds(terminal), verbose, () -> true);
+  }
+
+  /** For a command that stays open while front ends come and go. */
+  Connection connectForLong(UserTerminal terminal) {
+    return connect(terminal, withDiscovery(terminal), verbose, () -> true);
   }
 
   /** For a dialogue, whose user can turn the trace on and off. The options set the switch first. */
   Connection connect(UserTerminal terminal, AtomicBoolean isTraceShown) {
     isTraceShown.set(verbose);
-    return connect(terminal, true, isTraceShown::get);
+    return connect(terminal, withDiscovery(terminal), true, isTraceShown::get);
   }
 
   /** For somebody whom the client plays: without the user's session, and without a trace. */
@@ -83,17 +88,26 @@ final class ConnectionOptions {
   /** Runs a command. With --trace, it then prints the gossip that went round meanwhile. */
   <T> T withGossip(UserTerminal terminal, Supplier<T> command) {
     return verbose
-        ? new GossipTrace(terminal, urls(terminal), () -> true, Optional.empty()).during(command)
+        ? new GossipTrace(terminal, () -> urls(terminal), () -> true, Optional.empty())
+            .during(command)
         : command.get();
   }
 
   /** Runs a dialogue, and prints gossip between its questions while the trace is on. */
   <T> T withGossip(
-      UserTerminal terminal, LineSource input, BooleanSupplier isShown, Supplier<T> dialogue) {
-    return new GossipTrace(terminal, urls(terminal), isShown, Optional.of(input)).during(dialogue);
+      UserTerminal terminal,
+      Connection api,
+      LineSource input,
+      BooleanSupplier isShown,
+      Supplier<T> dialogue) {
+    return new GossipTrace(terminal, api::frontEnds, isShown, Optional.of(input)).during(dialogue);
   }
 
-  private Connection connect(UserTerminal terminal, boolean isTraced, BooleanSupplier isShown) {
+  private Connection connect(
+      UserTerminal terminal,
+      ConnectionSettings addresses,
+      boolean isTraced,
+      BooleanSupplier isShown) {
     Screen screen = terminal.screen();
     if (timeoutSeconds < 1 || timeoutSeconds > TIMEOUT_SECONDS_MAX) {
       throw new UsageException("--timeout must be from 1 to " + TIMEOUT_SECONDS_MAX);
@@ -104,7 +118,7 @@ final class ConnectionOptions {
           screen.notice(line);
         };
     ConnectionSettings settings =
-        frontEnds(terminal)
+        addresses
             .withTimeout(Duration.ofSeconds(timeoutSeconds))
             .withSessionFile(sessionPath(terminal))
             .withNotices(notice);
@@ -126,6 +140,11 @@ final class ConnectionOptions {
     return session != null
         ? session
         : HomeFolder.of(terminal.environment()).resolve(".grapevine").resolve("session.json");
+  }
+
+  private ConnectionSettings withDiscovery(UserTerminal terminal) {
+    boolean isOff = "off".equals(terminal.environment().get("GRAPEVINE_DISCOVERY"));
+    return isOff ? frontEnds(terminal) : frontEnds(terminal).withDiscovery();
   }
 
   private ConnectionSettings frontEnds(UserTerminal terminal) {

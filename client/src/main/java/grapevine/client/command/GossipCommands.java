@@ -47,7 +47,7 @@ final class GossipCommands {
     Screen screen = context.screen();
     GossipText gossip = new GossipText(ZoneId.systemDefault());
     List<String> shownTable = List.of();
-    try (Connection api = connection.connect(context.terminal())) {
+    try (Connection api = connection.connectForLong(context.terminal())) {
       while (true) {
         // The steps come first, because a caller who may not see the cluster is refused there.
         gossip
@@ -150,6 +150,11 @@ final class GossipCommands {
         throw e.withDetail(
             "Start the demo with ./launch.sh --playground. Elsewhere, this needs --chaos and an"
                 + " operator's login or --cluster-key.");
+      }
+      if (e.code().equals("OUTCOME_UNKNOWN")) {
+        throw e.withDetail(
+            member
+                + " did not answer in time, so some links may be as before. It is safe to repeat this command.");
       }
       if (!e.code().equals("NO_REPLICA_AVAILABLE")) {
         throw e;

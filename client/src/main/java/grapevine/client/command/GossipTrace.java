@@ -34,7 +34,7 @@ final class GossipTrace {
   private static final int UNPRINTED_MAX = 200;
 
   private final UserTerminal terminal;
-  private final List<String> frontEnds;
+  private final Supplier<List<String>> frontEnds;
   private final BooleanSupplier isShown;
   private final Optional<LineSource> dialogue;
   private final CountDownLatch commandEnds = new CountDownLatch(1);
@@ -51,7 +51,7 @@ final class GossipTrace {
    */
   GossipTrace(
       UserTerminal terminal,
-      List<String> frontEnds,
+      Supplier<List<String>> frontEnds,
       BooleanSupplier isShown,
       Optional<LineSource> dialogue) {
     this.terminal = terminal;
@@ -104,7 +104,7 @@ final class GossipTrace {
     Optional<ClusterSteps> steps = fetch();
     if (steps.isEmpty()) {
       disconnect();
-      frontEnd = (frontEnd + 1) % frontEnds.size();
+      frontEnd++;
       return;
     }
     if (text == null) {
@@ -118,8 +118,10 @@ final class GossipTrace {
 
   private Optional<ClusterSteps> fetch() {
     if (connection == null) {
+      List<String> urls = frontEnds.get();
+      frontEnd %= urls.size();
       ConnectionSettings settings =
-          ConnectionSettings.of(frontEnds.get(frontEnd)).withTimeout(ANSWER_MAX);
+          ConnectionSettings.of(urls.get(frontEnd)).withTimeout(ANSWER_MAX);
       connection = new Connection(settings, terminal.waitDisplay(), region -> {});
     }
     try {

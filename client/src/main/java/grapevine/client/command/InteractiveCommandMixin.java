@@ -31,6 +31,7 @@ final class InteractiveCommandMixin extends CommandContext {
         inbox.follow(api);
         return connection.withGossip(
             terminal(),
+            api,
             input,
             isTraceShown::get,
             () -> dialogue.run(api, prompt, screen()).number());

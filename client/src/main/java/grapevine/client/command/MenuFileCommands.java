@@ -67,6 +67,12 @@ final class MenuFileCommands {
               description = "The sheet to read, by name or number. Default: the first with a menu.")
           String sheet,
       @Option(
+              names = "--encoding",
+              paramLabel = "NAME",
+              description =
+                  "For a text file that is not in Unicode: an encoding that --dry-run lists. Without it, the command asks.")
+          String encoding,
+      @Option(
               names = "--column",
               paramLabel = "USE=COLUMN",
               description =
@@ -89,10 +95,9 @@ final class MenuFileCommands {
     for (String heading : headings == null ? List.<String>of() : headings) {
       request = request.withParameter("acceptHours", heading);
     }
-    request =
-        isDryRun
-            ? request.withParameter("dryRun", "true").withoutKey()
-            : request.withKey(call.announceKey());
+    Request dryRun = request.withParameter("dryRun", "true").withoutKey();
+    request = isDryRun ? dryRun : request.withKey(call.announceKey());
+    boolean mustAsk = !isDryRun && encoding == null && MenuFileEncoding.mayBeInDoubt(file);
     Request upload =
         request
             .withOptionalParameter("prices", prices)
@@ -102,7 +107,10 @@ final class MenuFileCommands {
             .withOptionalParameter("sheet", sheet);
     ApiResponse answer =
         call.run(
-            api -> send(call.screen(), api, upload),
+            api -> {
+              String used = mustAsk ? askEncoding(call.terminal(), api, dryRun) : encoding;
+              return send(call.screen(), api, upload.withOptionalParameter("encoding", used));
+            },
             isDryRun ? MenuFileText::understood : MenuFileText::imported);
     return (MenuFileText.isRefused(answer) ? ExitCode.REFUSED : ExitCode.DONE).number();
   }
@@ -120,6 +128,13 @@ final class MenuFileCommands {
     if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
       throw new UsageException("cannot read the file " + file);
     }
+  }
+
+  /** Null if the encoding is not in doubt. */
+  private static String askEncoding(UserTerminal terminal, Connection api, Request dryRun) {
+    List<MenuFileText.Spelling> spellings =
+        MenuFileText.spellingsOf(send(terminal.screen(), api, dryRun));
+    return spellings.isEmpty() ? null : MenuFileEncoding.ask(terminal, spellings);
   }
 
   private static ApiResponse send(Screen screen, Connection api, Request upload) {

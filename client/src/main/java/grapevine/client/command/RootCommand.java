@@ -146,6 +146,12 @@ public final class RootCommand implements Runnable {
         (failure, given) -> usageError(failure.getCommandLine(), failure));
     line.setExecutionExceptionHandler(
         (failure, command, parsed) -> failed(main.terminal(), command, failure));
+    line.setExecutionStrategy(
+        parsed -> {
+          List<CommandLine> named = parsed.asCommandLineList();
+          terminal.waitDisplay().commandTakesKey(hasOption(named.get(named.size() - 1), "--key"));
+          return new CommandLine.RunLast().execute(parsed);
+        });
     return line.execute(args);
   }
 
@@ -177,6 +183,10 @@ public final class RootCommand implements Runnable {
     throw new UsageException("give a command, such as: grapevine order");
   }
 
+  private static boolean hasOption(CommandLine command, String option) {
+    return command.getCommandSpec().findOption(option) != null;
+  }
+
   private static int usageError(CommandLine command, Exception failure) {
     String name = command.getCommandSpec().qualifiedName();
     String firstLine = failure.getMessage().lines().findFirst().orElse("wrong arguments");
@@ -193,7 +203,8 @@ public final class RootCommand implements Runnable {
       return ExitCode.INTERRUPTED.number();
     }
     if (failure instanceof GrapevineException request) {
-      ProblemText.lines(terminal.screen(), request).forEach(terminal.screen().err()::println);
+      ProblemText.lines(terminal.screen(), request, option -> hasOption(command, option))
+          .forEach(terminal.screen().err()::println);
       return ExitCode.of(request).number();
     }
     terminal.screen().notice("grapevine failed: " + failure);

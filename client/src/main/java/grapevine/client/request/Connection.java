@@ -139,6 +139,11 @@ public final class Connection implements AutoCloseable {
             .call(code, next -> display.during(() -> grapevine.openSession(name, password, next))));
   }
 
+  /** The URLs of the front ends that this connection knows by now. */
+  public List<String> frontEnds() {
+    return grapevine.frontEnds();
+  }
+
   public boolean isLoggedIn() {
     return grapevine.isLoggedIn();
   }

@@ -3,6 +3,7 @@ package grapevine.client.request;
 import grapevine.api.Request;
 import grapevine.client.json.JsonCodec;
 import java.io.PrintStream;
+import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -18,7 +19,9 @@ import java.util.regex.Pattern;
 public final class WaitIndicator {
   private static final String CLEAR = "\r\u001b[K";
   private static final String[] TURNS = {"|", "/", "-", "\\"};
-  private static final Pattern MOVE = Pattern.compile("POST /v1/orders/([\\w.-]+)/([a-z-]+)");
+  private static final Pattern MOVE =
+      Pattern.compile(
+          "POST /v1/orders/([\\w.-]+)/(accept|reject|prepare|delay|ready|collect|cancel|claim|release|pick-up|deliver|fail)");
   private static final long FIRST_MILLIS = 1_000;
   private static final long TURN_MILLIS = 250;
 
@@ -27,6 +30,7 @@ public final class WaitIndicator {
   private final ScheduledExecutorService clock;
   private boolean isWaiting;
   private boolean isInterrupted;
+  private boolean commandTakesKey;
 
   /** The write that waits for its answer, else null. */
   private Request write;
@@ -68,6 +72,11 @@ public final class WaitIndicator {
   /** Lets a dialogue, which knows what its requests mean, report Ctrl-C itself. Null ends that. */
   public synchronized void reportInterruptBy(Runnable own) {
     report = own;
+  }
+
+  /** Says whether the running command has --key, which the advice after Ctrl-C may then name. */
+  public synchronized void commandTakesKey(boolean takesKey) {
+    commandTakesKey = takesKey;
   }
 
   /** Waits for a call that changes nothing. */
@@ -132,18 +141,21 @@ public final class WaitIndicator {
     }
   }
 
-  /** The shell command for a status change, perhaps typed in {@code kitchen} or {@code courier}. */
-  private static String command(Request request) {
+  /**
+   * What stands before --key in the command that repeats a write. An interactive command has no
+   * --key, so this names another command. Empty if there is none.
+   */
+  private Optional<String> retryCommand(Request request) {
     Matcher move = MOVE.matcher(request.toString());
     if (!move.matches()) {
-      return " ";
+      return commandTakesKey ? Optional.of(" ") : Optional.empty();
     }
     Requests.StatusChange body =
         JsonCodec.read(request.json().orElse("{}"), Requests.StatusChange.class);
     String options =
         (body.readyAt().isEmpty() ? "" : " --ready-in TIME")
             + (body.reason().isEmpty() ? "" : " --reason REASON");
-    return "  grapevine " + move.group(2) + " " + move.group(1) + options;
+    return Optional.of("  grapevine " + move.group(2) + " " + move.group(1) + options);
   }
 
   /** Other threads run until the JVM has ended, so the line must not be drawn again. */
@@ -154,13 +166,17 @@ public final class WaitIndicator {
     }
     outputFollows();
     turn = 0;
+    Optional<String> retry = Optional.ofNullable(write).flatMap(this::retryCommand);
     if (report != null) {
       report.run();
-    } else if (write != null) {
+    } else if (retry.isPresent()) {
       err.println();
       err.println("Interrupted. We do not know whether the request succeeded. To make sure,");
       err.println("retry with the same key; it will not be applied twice:");
-      err.println(command(write) + " --key " + write.key().orElseThrow());
+      err.println(retry.get() + " --key " + write.key().orElseThrow());
+    } else if (write != null) {
+      err.println();
+      err.println("Interrupted. We do not know whether the request succeeded.");
     } else {
       err.println("Interrupted. The last request changed nothing.");
     }

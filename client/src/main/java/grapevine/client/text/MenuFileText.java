@@ -72,7 +72,11 @@ public final class MenuFileText {
       int removed,
       int unchanged,
       List<ProposedHours> proposedHours,
-      ImportPlanText.Plan plan) {}
+      ImportPlanText.Plan plan,
+      List<Spelling> spellings) {}
+
+  /** How one encoding spells the doubtful words of a file. */
+  public record Spelling(String encoding, List<String> words) {}
 
   private record ProposedHours(String section, String hours) {}
 
@@ -136,6 +140,25 @@ public final class MenuFileText {
                     currency.sign()));
   }
 
+  /** Empty unless the dry run had to guess the file's encoding. */
+  public static List<Spelling> spellingsOf(ApiResponse dryRun) {
+    return dryRun.as(MenuFile.class).spellings();
+  }
+
+  public static List<String> spellings(Screen screen, List<Spelling> spellings) {
+    List<String> lines = new ArrayList<>();
+    if (!spellings.isEmpty()) {
+      lines.addAll(screen.wrap("The file does not name its encoding. Its words can be read as:"));
+    }
+    for (int i = 0; i < spellings.size(); i++) {
+      Spelling each = spellings.get(i);
+      String words = String.join(", ", each.words());
+      lines.addAll(
+          screen.indented(2, "%s. %s (--encoding %s)".formatted(i + 1, words, each.encoding())));
+    }
+    return lines;
+  }
+
   /** The dishes in a file that was only looked at. */
   public static List<String> understood(Screen screen, ApiResponse answer) {
     MenuFile file = answer.as(MenuFile.class);
@@ -172,6 +195,7 @@ public final class MenuFileText {
     addProposals(lines, screen, file);
     addLeft(lines, screen, file);
     lines.addAll(reading(screen, file.reading()));
+    lines.addAll(spellings(screen, file.spellings()));
     lines.addAll(ImportPlanText.lines(screen, file.plan()));
     lines.add("");
     lines.add("Dishes: " + file.dishes().size() + ". Nothing was changed.");

@@ -10,13 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Formats an API error: its title, its detail, and advice for the user. */
 public final class ProblemText {
   /** What to do in the terminal, where the server's detail does not say it. */
   private static final Map<String, String> ADVICE =
       Map.ofEntries(
-          Map.entry("POSTCODE_UNKNOWN", "Without --live, a cluster knows only some towns."),
+          Map.entry(
+              "POSTCODE_UNKNOWN", "Without ./launch.sh --live, a demo knows only some towns."),
           Map.entry(
               "RESTAURANT_UNKNOWN", "List restaurants with: grapevine restaurants --postcode P"),
           Map.entry(
@@ -31,9 +33,10 @@ public final class ProblemText {
           Map.entry(
               "IDEMPOTENCY_KEY_REUSED",
               "This idempotency key belongs to another order; use a new one."),
+          Map.entry("QUARTER_FULL", "Nothing was ordered. Choose another time."),
           Map.entry(
-              "QUARTER_FULL", "Nothing was ordered. Choose another time, as with --at 18:45."),
-          Map.entry("LOGIN_REQUIRED", "You need an account for this: log in first."),
+              "LOGIN_REQUIRED",
+              "You need an account for this, so log in first: grapevine login NAME"),
           Map.entry("ITEM_UNKNOWN", "Find the dish's id with: grapevine menu RESTAURANT"),
           Map.entry("ILLEGAL_MOVE", "Check the order's status with: grapevine show ORDER"),
           Map.entry(
@@ -41,22 +44,35 @@ public final class ProblemText {
               "See who you are with: grapevine whoami; log in with: grapevine login NAME"),
           Map.entry(
               "PASSWORD_REQUIRED",
-              "Nothing was changed. This needs a password that was given in the last ten minutes. Log in again with 'grapevine login NAME', adding --code CODE if the account has a second factor, and repeat the command. If the command has --cluster-key, an operator's script can give that instead."),
+              "Nothing was changed. This needs a password that was given in the last ten minutes. Log in again with 'grapevine login NAME', adding --code CODE if the account has a second factor, and repeat the command."),
           Map.entry(
               "CODE_REQUIRED",
-              "Add --code CODE, with the code from your authenticator app or a recovery code."),
+              "This needs the code from your authenticator app, or a recovery code. In a terminal, the command asks for it."),
           Map.entry("SECOND_FACTOR_REQUIRED", "Turn yours on with: grapevine second-factor on"),
           Map.entry("SESSION_INVALID", "Log in again with: grapevine login NAME"),
           Map.entry("SESSION_EXPIRED", "Log in again with: grapevine login NAME"),
           Map.entry(
               "ACCOUNT_UNKNOWN", "Operators can list the accounts with: grapevine account list"),
-          Map.entry(
-              "UNREACHABLE",
-              "Check that Grapevine is running (./launch.sh --status), or give another --front-end."),
-          Map.entry(
-              ReplicaAdmin.UNREACHABLE,
-              "Check that the replica manager is running, or give a different one with --url."),
-          Map.entry("NOT_AN_ANSWER", "Check the address in --front-end."));
+          Map.entry("UNREACHABLE", "Check that Grapevine is running (./launch.sh --status)."),
+          Map.entry(ReplicaAdmin.UNREACHABLE, "Check that the replica manager is running."));
+
+  /** Further advice, for those commands that have its option. */
+  private static final Map<String, OptionAdvice> OPTION_ADVICE =
+      Map.of(
+          "QUARTER_FULL",
+          new OptionAdvice("--at", "Give it as in --at 18:45."),
+          "PASSWORD_REQUIRED",
+          new OptionAdvice("--cluster-key", "An operator's script can give --cluster-key instead."),
+          "CODE_REQUIRED",
+          new OptionAdvice("--code", "Add --code CODE in a script."),
+          "UNREACHABLE",
+          new OptionAdvice("--front-end", "Or give another --front-end."),
+          ReplicaAdmin.UNREACHABLE,
+          new OptionAdvice("--url", "Or give a different one with --url."),
+          "NOT_AN_ANSWER",
+          new OptionAdvice("--front-end", "Check the address in --front-end."));
+
+  private record OptionAdvice(String option, String text) {}
 
   /** The server's detail for these tells a programmer the same as the advice, in HTTP's terms. */
   private static final Set<String> DETAIL_FOR_PROGRAMS =
@@ -99,7 +115,17 @@ public final class ProblemText {
         && Details.of(problem).pointer().equals("/shown/amendments");
   }
 
+  /** For a problem inside an interactive command, which offers its own way to try again. */
   public static List<String> lines(Screen screen, GrapevineException problem) {
+    return lines(screen, problem, "--front-end"::equals);
+  }
+
+  /**
+   * @param hasOption whether the failed command has an option, which the advice may then name
+   */
+  public static List<String> lines(
+      Screen screen, GrapevineException problem, Predicate<String> hasOption) {
+    String detail = ServerAdvice.inTerminalWords(TextSanitizer.clean(problem.detail()));
     Details details = Details.of(problem);
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -111,9 +137,12 @@ public final class ProblemText {
     if (haveLinesMoved(problem)) {
       lines.addAll(
           screen.wrap(
-              "Dishes were added on two devices at once, so the lines have moved, and nothing was done. Count them again in grapevine show ORDER, and give the number of amendments that it prints with --amendments."));
-    } else if (!problem.detail().isBlank() && !DETAIL_FOR_PROGRAMS.contains(problem.code())) {
-      lines.addAll(screen.wrap(TextSanitizer.clean(problem.detail())));
+              "Dishes were added on two devices at once, so the lines have moved, and nothing was done. Count them again in grapevine show ORDER"
+                  + (hasOption.test("--amendments")
+                      ? ", and give the number of amendments that it prints with --amendments."
+                      : ".")));
+    } else if (!detail.isBlank() && !DETAIL_FOR_PROGRAMS.contains(problem.code())) {
+      lines.addAll(screen.wrap(detail));
     }
     for (Quote.Issue issue : details.issues()) {
       lines.add("- " + screen.formats().withSymbol(issue.detail()) + " (" + issue.code() + ")");
@@ -124,7 +153,9 @@ public final class ProblemText {
     if (details.quote() != null) {
       lines.addAll(QuoteText.lines(screen, details.quote()));
     }
-    if (problem.code().equals("OUTCOME_UNKNOWN") && problem.key().isPresent()) {
+    if (problem.code().equals("OUTCOME_UNKNOWN")
+        && problem.key().isPresent()
+        && hasOption.test("--key")) {
       lines.addAll(screen.wrap("Retry with the same key. The request will not be applied twice:"));
       lines.add("  --key " + problem.key().orElseThrow());
     } else if (problem.code().equals("POSTCODE_INVALID") && details.suggestion().isEmpty()) {
@@ -136,9 +167,16 @@ public final class ProblemText {
             screen.wrap(
                 "Give a full " + called + ", such as " + country.postcode().example() + "."));
       }
-    } else if (ADVICE.containsKey(problem.code()) && details.suggestion().isEmpty()) {
-      lines.addAll(screen.wrap(ADVICE.get(problem.code())));
+    } else if (details.suggestion().isEmpty()) {
+      String advice = advice(problem.code(), hasOption);
+      lines.addAll(advice.isEmpty() ? List.of() : screen.wrap(advice));
     }
     return lines;
+  }
+
+  private static String advice(String code, Predicate<String> hasOption) {
+    OptionAdvice more = OPTION_ADVICE.get(code);
+    boolean isMoreUseful = more != null && hasOption.test(more.option);
+    return (ADVICE.getOrDefault(code, "") + (isMoreUseful ? " " + more.text : "")).strip();
   }
 }

@@ -62,7 +62,7 @@ class GossipTraceTest {
           });
       frontEnd.start();
       List<String> urls = List.of(frontEnd.url("/").toString());
-      GossipTrace trace = new GossipTrace(terminal, urls, () -> true, Optional.of(input));
+      GossipTrace trace = new GossipTrace(terminal, () -> urls, () -> true, Optional.of(input));
 
       assertThat(trace.during(() -> input.secret("Password"))).contains("answer");
     }

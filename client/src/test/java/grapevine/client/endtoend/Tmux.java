@@ -88,6 +88,8 @@ final class Tmux implements AutoCloseable {
   private static String script(
       Class<?> main, Map<String, String> environment, String redirection, String... arguments) {
     StringBuilder script = new StringBuilder("#!/bin/sh\nexport LC_ALL=C.UTF-8\n");
+    // The questions for further front ends would use up the responses of a fake one.
+    script.append("export GRAPEVINE_DISCOVERY=off\n");
     environment.forEach(
         (name, value) ->
             script.append("export ").append(name).append('=').append(quoted(value)).append('\n'));

@@ -25,7 +25,12 @@ import org.slf4j.LoggerFactory;
  */
 record ReplicaControlApi(
     ClusterEndpointWrapper calls, OperatorPermissions operators, LiveViewFeed feed) {
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(2);
+  /**
+   * Each command has a TLS handshake, which takes seconds between processes that have just started
+   * on a busy machine. The terminal client waits for five.
+   */
+  private static final Duration ANSWER_MAX = Duration.ofSeconds(4);
+
   private static final int DELAY_MILLIS_MAX = 10_000;
   private static final int PEERS_MAX = 64;
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaControlApi.class);

@@ -32,6 +32,7 @@ class FormerDestinationsTest {
 
   private static BackupState backedUpAt(long millis) {
     return BackupState.first(1, "old", 0)
-        .saved(millis, new BackupState.Last(millis, 1, 1, 0L, null));
+        .saved(
+            millis, new BackupState.Last(millis, 1, 1, 0L, new Backup.Label(Backups.FIRST, 1, 1)));
   }
 }

@@ -80,7 +80,9 @@ final class ConnectionOptions {
   /** For somebody whom the client plays: without the user's session, and without a trace. */
   Connection connectWithoutSession(UserTerminal terminal) {
     return new Connection(
-        frontEnds(terminal).withTimeout(Duration.ofSeconds(timeoutSeconds)),
+        frontEnds(terminal)
+            .withTimeout(Duration.ofSeconds(timeoutSeconds))
+            .withNotices(notices(terminal)),
         terminal.waitDisplay(),
         region -> {});
   }
@@ -112,16 +114,11 @@ final class ConnectionOptions {
     if (timeoutSeconds < 1 || timeoutSeconds > TIMEOUT_SECONDS_MAX) {
       throw new UsageException("--timeout must be from 1 to " + TIMEOUT_SECONDS_MAX);
     }
-    Consumer<String> notice =
-        line -> {
-          terminal.waitDisplay().outputFollows();
-          screen.notice(line);
-        };
     ConnectionSettings settings =
         addresses
             .withTimeout(Duration.ofSeconds(timeoutSeconds))
             .withSessionFile(sessionPath(terminal))
-            .withNotices(notice);
+            .withNotices(notices(terminal));
     Consumer<String> trace =
         line -> {
           if (isShown.getAsBoolean()) {
@@ -134,6 +131,13 @@ final class ConnectionOptions {
         terminal.waitDisplay(),
         screen.region()::set,
         terminal::askSecret);
+  }
+
+  private static Consumer<String> notices(UserTerminal terminal) {
+    return line -> {
+      terminal.waitDisplay().outputFollows();
+      terminal.screen().notice(line);
+    };
   }
 
   private Path sessionPath(UserTerminal terminal) {

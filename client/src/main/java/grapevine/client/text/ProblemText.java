@@ -125,7 +125,9 @@ public final class ProblemText {
    */
   public static List<String> lines(
       Screen screen, GrapevineException problem, Predicate<String> hasOption) {
-    String detail = ServerAdvice.inTerminalWords(TextSanitizer.clean(problem.detail()));
+    String detail =
+        ServerAdvice.inTerminalWords(
+            TextSanitizer.clean(problem.detail()), hasOption.test("--cluster-key"));
     Details details = Details.of(problem);
     List<String> lines = new ArrayList<>();
     lines.add(

@@ -32,6 +32,9 @@ final class ServerAdvice {
           reword(
               "Request the first page of the list again, without 'cursor'",
               "Begin again at its first page"),
+          reword(
+              "The credential in Grapevine-Credential is wrong.*",
+              "This is not the cluster's key."),
           reword("the response to POST /v1/erasures", "'grapevine account erase'"),
           reword("POST /v1/second-factor/secrets", "'grapevine second-factor secret'"),
           reword("GET /v1/cluster(?![/\\w])", "'grapevine cluster'"),
@@ -41,10 +44,14 @@ final class ServerAdvice {
               "(?<!grapevine api )\\b((GET|POST|PUT|DELETE) /(v1/|openapi)\\S*[\\w}])",
               "'grapevine api $1'"));
 
+  private static final Pattern OR_CREDENTIAL =
+      Pattern.compile(", or send the cluster's credential in Grapevine-Credential");
+
   private ServerAdvice() {}
 
-  static String inTerminalWords(String detail) {
-    String text = detail;
+  static String inTerminalWords(String detail, boolean takesClusterKey) {
+    String text =
+        OR_CREDENTIAL.matcher(detail).replaceAll(takesClusterKey ? ", or give --cluster-key" : "");
     for (Rewording each : REWORDINGS) {
       text = each.ofServer.matcher(text).replaceAll(each.inTerminal);
     }

@@ -51,9 +51,10 @@ class ProblemAdviceTest {
   }
 
   @Test
-  void no_other_text_of_the_server_shows_a_route() throws IOException {
+  void no_other_text_of_the_server_shows_a_route_or_the_credentials_header() throws IOException {
     Pattern sentenceWithRoute =
-        Pattern.compile("\"[^\"\\n]*\\w (GET|POST|PUT|DELETE) /v1/[^\"\\n]*\"");
+        Pattern.compile(
+            "\"[^\"\\n]*\\w ((GET|POST|PUT|DELETE) /v1/|Grapevine-Credential)[^\"\\n]*\"");
     List<String> texts = new ArrayList<>();
     for (String module : List.of("frontend", "ordering")) {
       try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
@@ -67,7 +68,11 @@ class ProblemAdviceTest {
     }
     assertThat(texts)
         .isNotEmpty()
-        .allSatisfy(text -> assertThat(shown("ANY", text)).doesNotContainPattern(ROUTE));
+        .allSatisfy(
+            text ->
+                assertThat(shown("ANY", text))
+                    .doesNotContainPattern(ROUTE)
+                    .doesNotContain("Grapevine-"));
   }
 
   @Test

@@ -203,8 +203,10 @@ final class StartCommand {
     int replicas = settings.replicas().size();
     System.out.printf(
         """
-        Grapevine is ready: listening at %s, replica managers: %s, data and logs in %s
-          browse  %s/ to order; /kitchen for restaurants, /courier for couriers, /cluster to watch the cluster
+        Grapevine is ready: listening at %s
+          data    replica managers: %s, data and logs in %s
+          browse  %s/ to order; /kitchen for restaurants,
+                  /courier for couriers, /cluster to watch the cluster
           try     curl '%s'
           status  %s
         """,
@@ -217,20 +219,23 @@ final class StartCommand {
         cluster.command("--status"));
     if (settings.hasStandIn()) {
       System.out.println(
-          "  pay     online payments go to a stand-in for Stripe at "
+          "  pay     via a stand-in for Stripe at "
               + settings.url(ClusterConfig.STAND_IN)
               + "; no money moves");
     }
     // Users should know what their cluster cannot guarantee before they rely on it.
     System.out.println(
-        "  note    everything is on one machine, so all orders are lost if its disk fails; make backups");
+        "  note    all orders are on one disk, and are lost if it fails; make backups");
     if (replicas == 1) {
       System.out.println(
-          "  note    with one replica manager, no orders are taken while it is down; add another: "
+          "  note    with one replica manager, no orders are taken while it is down;\n"
+              + "          add another: "
               + cluster.command("--add-replica"));
     } else if (replicas == 2) {
       System.out.println(
-          "  note    with two replica managers, if one is down, orders are still taken, but selling limited portions, claiming deliveries and registering names have to wait");
+          "  note    with two replica managers, if one is down, orders are still taken,\n"
+              + "          but selling limited portions, claiming deliveries and registering\n"
+              + "          names have to wait");
     }
   }
 

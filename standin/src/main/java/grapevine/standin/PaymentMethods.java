@@ -25,11 +25,6 @@ record PaymentMethods(List<String> offered, boolean holdsCards) {
    */
   static final List<String> OPTIONAL = List.of("ideal", "bancontact", "sepa_debit", "paypal");
 
-  /**
-   * Stands for a method that is newer than the API version. It is off until a test activates it.
-   */
-  static final String NEWER = "newer_debit";
-
   private static final String NAMED = "payment_method_types";
   private static final String EXCLUDED = "excluded_payment_method_types";
 
@@ -61,7 +56,7 @@ record PaymentMethods(List<String> offered, boolean holdsCards) {
     List<String> fitting =
         Stream.concat(
                 Stream.of(CARD),
-                Stream.concat(OPTIONAL.stream(), Stream.of(NEWER))
+                OPTIONAL.stream()
                     .filter(takesCurrency)
                     .filter(method -> !holdsAll && active.contains(method)))
             .toList();

@@ -20,7 +20,6 @@ import com.stripe.param.checkout.SessionCreateParams;
 import com.stripe.param.checkout.SessionCreateParams.CustomText;
 import com.stripe.param.checkout.SessionCreateParams.LineItem;
 import com.stripe.param.checkout.SessionCreateParams.PaymentIntentData;
-import com.stripe.param.checkout.SessionCreateParams.PaymentMethodType;
 import com.stripe.param.checkout.SessionExpireParams;
 import com.stripe.param.checkout.SessionRetrieveParams;
 import com.stripe.service.V1Services;
@@ -99,25 +98,14 @@ public final class StripeProvider implements PaymentProvider {
     return call(() -> statement(checkout, create(checkout, key)));
   }
 
-  /** A retry gets Stripe's first answer again, and so names the same methods. */
-  private Session create(CheckoutParameters checkout, String key) throws StripeException {
-    Session first = create(checkout, List.of(), key);
-    List<PaymentMethodType> named =
-        hasLocalMethods(checkout) && first.getPaymentMethodTypes() != null
-            ? LocalMethods.toNameInsteadOf(first.getPaymentMethodTypes())
-            : List.of();
-    return named.isEmpty() ? first : create(checkout, named, key + "/named");
-  }
-
   /**
    * Some new accounts make Stripe the seller by default, and then refuse our session unless it opts
    * out. Stripe documents the parameter only for later API versions than the library's, so a
    * session is created without it if Stripe calls it unknown.
    */
-  private Session create(CheckoutParameters checkout, List<PaymentMethodType> named, String key)
-      throws StripeException {
+  private Session create(CheckoutParameters checkout, String key) throws StripeException {
     SessionCreateParams optingOut =
-        session(checkout, named).putExtraParam(MANAGED_PAYMENTS, Map.of("enabled", false)).build();
+        session(checkout).putExtraParam(MANAGED_PAYMENTS, Map.of("enabled", false)).build();
     try {
       return stripe.checkout().sessions().create(optingOut, write(checkout, key));
     } catch (InvalidRequestException refusal) {
@@ -127,7 +115,7 @@ public final class StripeProvider implements PaymentProvider {
       }
       // Other parameters need another key, or a repeated call would conflict with this one.
       RequestOptions options = write(checkout, key + "/unmanaged");
-      return stripe.checkout().sessions().create(session(checkout, named).build(), options);
+      return stripe.checkout().sessions().create(session(checkout).build(), options);
     }
   }
 
@@ -288,8 +276,7 @@ public final class StripeProvider implements PaymentProvider {
   }
 
   /** It has no {@code expires_at}: that would differ between two tries with the same key. */
-  private SessionCreateParams.Builder session(
-      CheckoutParameters checkout, List<PaymentMethodType> named) {
+  private SessionCreateParams.Builder session(CheckoutParameters checkout) {
     LineItem.PriceData price =
         LineItem.PriceData.builder()
             .setCurrency(checkout.currencyCode().toLowerCase(Locale.ROOT))
@@ -300,10 +287,10 @@ public final class StripeProvider implements PaymentProvider {
     SessionCreateParams.Builder session = SessionCreateParams.builder();
     PaymentIntentData.Builder intent = PaymentIntentData.builder();
     if (hasLocalMethods(checkout)) {
-      LocalMethods.offerIn(session, checkout.payPal() != null, named);
+      LocalMethods.offerIn(session, checkout.payPal() != null);
     } else {
       // From API version 2026-09-30.endive on, this is allowed_payment_method_types.
-      session.addPaymentMethodType(PaymentMethodType.CARD);
+      session.addPaymentMethodType(SessionCreateParams.PaymentMethodType.CARD);
       intent.setCaptureMethod(PaymentIntentData.CaptureMethod.MANUAL);
     }
     if (checkout.deadline() != null) {

@@ -64,27 +64,6 @@ class LocalMethodsTest {
     assertThat(provider.open(ORDER, "open")).isEqualTo(open);
   }
 
-  @Test
-  void a_method_that_is_newer_than_the_library_is_not_offered_and_cards_are_still_held()
-      throws Failure {
-    ledger.setMethodActive("newer_debit", true);
-
-    ProviderStatus open = provider.open(ORDER, "open");
-
-    assertThat(ledger.payment(open.checkoutId()).terms().methods())
-        .containsExactly("card", "ideal", "bancontact");
-    assertThat(provider.open(ORDER, "open")).isEqualTo(open);
-    assertThat(paidBy("card").stage()).isEqualTo(Stage.HELD);
-  }
-
-  @Test
-  void link_and_wero_need_no_second_session_and_a_second_session_never_names_nothing() {
-    assertThat(LocalMethods.toNameInsteadOf(List.of("card", "link", "wero"))).isEmpty();
-    assertThat(LocalMethods.toNameInsteadOf(List.of("newer_debit")))
-        .extracting(method -> method.getValue())
-        .containsExactly("card");
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"ideal", "bancontact"})
   void a_bank_redirect_is_taken_without_a_hold_in_every_status(String method) throws Failure {

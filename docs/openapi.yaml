@@ -858,7 +858,7 @@ paths:
       summary: List the cash that drivers have not handed in (owner, managers, couriers, operators)
       description: >-
         The list covers the last 31 business days; `ledger.drivers` of the takings covers any period. A hand-in settles its own day first, and then
-        the driver's oldest days, also those of the year before the list. Nothing is owed for old orders that were completed before the ledger existed. Couriers see only what they owe themselves.
+        the driver's oldest days in the list. Nothing is owed for old orders that were completed before the ledger existed. Couriers see only what they owe themselves.
       x-roles: [its-owner, its-manager, COURIER, OPERATOR]
       security: [{session: []}]
       responses:

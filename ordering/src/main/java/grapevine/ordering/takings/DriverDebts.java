@@ -5,13 +5,14 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.ListIterator;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * Follows the drivers' cash from day to day. A hand-in settles its own day first, and then the
- * driver's oldest debts. It settles no later day, because it may be for a day that was not read.
- * Not thread-safe.
+ * debts that the reminder showed on that day, the oldest first. What is left settles older debts,
+ * the newest first, so that it does not matter how many of them were read. It settles no later day,
+ * because it may be for a day that was not read. Not thread-safe.
  */
 final class DriverDebts {
   private final List<LedgerQuery.CashOwed> debts = new ArrayList<>();
@@ -21,12 +22,16 @@ final class DriverDebts {
 
   private final String firstDay;
   private final String lastDay;
-  private boolean dependsOnEarlierDays;
 
   /** For the debts of these days, which are both included. */
   DriverDebts(LocalDate first, LocalDate last) {
     firstDay = first.toString();
     lastDay = last.toString();
+  }
+
+  /** The oldest day whose debts the reminder shows on the given day. */
+  static BusinessDay firstInReminder(BusinessDay day) {
+    return day.plus(1 - GetTakings.DAYS_MAX);
   }
 
   /**
@@ -38,12 +43,11 @@ final class DriverDebts {
     for (LedgerReport.Driver driver : takings.ledger().drivers()) {
       String id = driver.id();
       if (driver.owesPence() < 0) {
-        surplus.merge(id, settle(id, -driver.owesPence()), Long::sum);
+        surplus.merge(id, settle(id, day, -driver.owesPence()), Long::sum);
         continue;
       }
       // A driver can owe more than the day's cash only if an earlier hand-in was taken back.
       long takenBack = Math.max(0, driver.owesPence() - collectedBy(id, takings));
-      dependsOnEarlierDays |= takenBack > 0;
       long ofSurplus = Math.min(takenBack, surplus.getOrDefault(id, 0L));
       surplus.merge(id, -ofSurplus, Long::sum);
       debts.add(
@@ -65,22 +69,24 @@ final class DriverDebts {
         .toList();
   }
 
-  /** Whether cash has moved between days, so that days before those added can change the debts. */
-  boolean dependsOnEarlierDays() {
-    return dependsOnEarlierDays;
+  /** Returns what is left of the amount. */
+  private long settle(String driverId, BusinessDay day, long pence) {
+    String firstShown = firstInReminder(day).date().toString();
+    int older = (int) debts.stream().filter(debt -> debt.day().compareTo(firstShown) < 0).count();
+    long left = settle(driverId, IntStream.range(older, debts.size()).toArray(), pence);
+    return settle(driverId, IntStream.iterate(older - 1, i -> i >= 0, i -> i - 1).toArray(), left);
   }
 
   /** Returns what is left of the amount. Known cash is settled before money of unstated method. */
-  private long settle(String driverId, long pence) {
+  private long settle(String driverId, int[] debtIndexes, long pence) {
     long left = pence;
     for (boolean isCash : List.of(true, false)) {
-      for (ListIterator<LedgerQuery.CashOwed> each = debts.listIterator(); each.hasNext(); ) {
-        LedgerQuery.CashOwed debt = each.next();
+      for (int index : debtIndexes) {
+        LedgerQuery.CashOwed debt = debts.get(index);
         if (debt.driverId().equals(driverId)) {
           long paid = Math.min(left, isCash ? debt.owesPence() : debt.notStatedPence());
-          each.set(isCash ? debt.less(paid, 0) : debt.less(0, paid));
+          debts.set(index, isCash ? debt.less(paid, 0) : debt.less(0, paid));
           left -= paid;
-          dependsOnEarlierDays |= paid > 0;
         }
       }
     }

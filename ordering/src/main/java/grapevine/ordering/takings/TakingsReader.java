@@ -29,8 +29,8 @@ public record TakingsReader(
       Comparator.comparingLong(CursorCodec.LedgerPosition::atMillis)
           .thenComparing(CursorCodec.LedgerPosition::entryId);
 
-  /** A year, which {@link TakingsPrefetch} has usually read already. */
-  private static final int EARLIER_DEBTS_DAYS = 366;
+  /** A month's debts meet the hand-ins of that month and of the next two. */
+  private static final int HAND_IN_DAYS_MAX = 3 * GetTakings.DAYS_MAX;
 
   /** Reads each report in one step. */
   public TakingsReader(
@@ -138,15 +138,8 @@ public record TakingsReader(
     if (!seesAll && !get.viewer().is(Role.COURIER)) {
       return Permission.MANAGE.refusalFor(get.viewer(), get.restaurantId());
     }
-    BusinessDay today = BusinessDay.at(get.atMillis(), facts.region().zone());
-    BusinessDay first = get.from() == null ? today.plus(1 - GetTakings.DAYS_MAX) : day(get.from());
-    DriverDebts debts = debts(get, first, first, today);
-    // Most cash is handed in on its own day, and then earlier days change nothing.
-    if (debts.dependsOnEarlierDays()) {
-      debts = debts(get, first.plus(-EARLIER_DEBTS_DAYS), first, today);
-    }
     List<LedgerQuery.CashOwed> shown = new ArrayList<>();
-    for (LedgerQuery.CashOwed debt : debts.open()) {
+    for (LedgerQuery.CashOwed debt : openDebts(get)) {
       if (seesAll || debt.driverId().equals(get.viewer().accountId())) {
         shown.add(debt.called(nameOf(debt.driverId())));
       }
@@ -154,18 +147,24 @@ public record TakingsReader(
     return new LedgerQuery.FoundCashOwed(shown);
   }
 
-  /** Reads on past the 31 days from the first while one of them has a debt to pay off. */
-  private DriverDebts debts(
-      LedgerQuery.GetCashOwed get, BusinessDay start, BusinessDay first, BusinessDay today)
+  /**
+   * The reminder reads only the 31 days that it shows. A statement also reads the 30 days before
+   * its own, whose debts its hand-ins may be for, and reads on while it has a debt to pay off.
+   */
+  private List<LedgerQuery.CashOwed> openDebts(LedgerQuery.GetCashOwed get)
       throws CommittedState.Outdated {
+    BusinessDay today = BusinessDay.at(get.atMillis(), facts.region().zone());
+    BusinessDay first = get.from() == null ? DriverDebts.firstInReminder(today) : day(get.from());
     LocalDate last = first.date().plusDays(GetTakings.DAYS_MAX - 1);
+    LocalDate lastRead =
+        Collections.min(List.of(today.date(), first.date().plusDays(HAND_IN_DAYS_MAX - 1)));
     DriverDebts debts = new DriverDebts(first.date(), last);
-    for (BusinessDay day = start;
-        !day.date().isAfter(today.date()) && !(day.date().isAfter(last) && debts.open().isEmpty());
+    for (BusinessDay day = get.from() == null ? first : DriverDebts.firstInReminder(first);
+        !day.date().isAfter(lastRead) && !(day.date().isAfter(last) && debts.open().isEmpty());
         day = day.plus(1)) {
       debts.add(day, ofDay(get.restaurantId(), day, get.atMillis()));
     }
-    return debts;
+    return debts.open();
   }
 
   public Answer answer(LedgerQuery.ListOrderShares list) throws CommittedState.Outdated {

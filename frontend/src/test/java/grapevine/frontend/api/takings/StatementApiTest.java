@@ -23,6 +23,8 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules of terms and statements that the seeded months do not reach. */
 @NullMarked
@@ -196,46 +198,54 @@ class StatementApiTest {
   }
 
   @Test
-  void a_hand_in_for_last_month_does_not_settle_this_months_cash() {
-    long totalPence = deliver("cat").path("totalPence").asLong();
-    goTo("2027-02-02T18:00");
-    deliver("cat");
-    goTo("2027-02-03T18:00");
-    String handIn = "{'driverId':'cat','pence':%d}".formatted(totalPence);
-    done(oak.owner().post(oak.path() + "/hand-ins", handIn));
-
-    assertThat(row("cat").path("cashPence").asLong(-1)).isZero();
-    JsonNode february = done(operator().get("/v1/statements/2027-02"));
-    assertThat(february.at("/couriers/0/cashPence").asLong()).isEqualTo(totalPence);
-  }
-
-  @Test
   void a_hand_in_for_last_month_does_not_settle_this_month_when_both_are_long_over() {
     long totalPence = deliver("cat").path("totalPence").asLong();
     goTo("2027-02-02T18:00");
     deliver("cat");
-    goTo("2027-03-03T18:00");
-    String handIn = "{'driverId':'cat','pence':%d}".formatted(totalPence);
-    done(oak.owner().post(oak.path() + "/hand-ins", handIn));
+    goTo("2027-02-03T18:00");
+    handInToday(totalPence);
 
-    assertThat(done(oak.owner().get(oak.path() + "/cash-owed")).findValuesAsText("day"))
-        .containsExactly("2027-02-02");
+    assertThat(daysInReminder()).containsExactly("2027-02-02");
     goTo("2027-06-01T18:00");
-    assertThat(row("cat").path("cashPence").asLong(-1)).isZero();
-    JsonNode february = done(operator().get("/v1/statements/2027-02"));
-    assertThat(february.at("/couriers/0/cashPence").asLong()).isEqualTo(totalPence);
+    assertThat(cashHeldFrom("2027-01")).isZero();
+    assertThat(cashHeldFrom("2027-02")).isEqualTo(totalPence);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"2027-03", "2027-07"})
+  void a_debt_that_has_left_the_reminder_does_not_take_the_hand_in_for_yesterday(String month) {
+    long totalPence = deliver("cat").path("totalPence").asLong();
+    goTo(month + "-01T18:00");
+    deliver("cat");
+    goTo(month + "-02T18:00");
+    handInToday(totalPence);
+
+    assertThat(daysInReminder()).isEmpty();
+    assertThat(cashHeldFrom(month)).isZero();
+    assertThat(cashHeldFrom("2027-01")).isEqualTo(totalPence);
   }
 
   @Test
-  void a_hand_in_settles_a_month_however_late_it_comes() {
+  void a_hand_in_that_the_reminder_does_not_need_settles_the_newest_of_the_older_debts() {
     long totalPence = deliver("cat").path("totalPence").asLong();
-    goTo("2028-06-03T18:00");
-    long laterPence = deliver("cat").path("totalPence").asLong();
+    goTo("2027-02-02T18:00");
+    deliver("cat");
+    goTo("2027-03-20T18:00");
+    handInToday(deliver("cat").path("totalPence").asLong() + totalPence + 100);
 
-    String handIn = "{'driverId':'cat','pence':%d}".formatted(laterPence + 1000);
-    done(oak.owner().post(oak.path() + "/hand-ins", handIn));
+    assertThat(cashHeldFrom("2027-02")).isZero();
+    assertThat(cashHeldFrom("2027-01")).isEqualTo(totalPence - 100);
+  }
 
-    assertThat(row("cat").path("cashPence").asLong()).isEqualTo(totalPence - 1000);
+  @Test
+  void a_statement_reads_the_hand_ins_of_93_days_from_its_first_and_no_more() {
+    long totalPence = deliver("cat").path("totalPence").asLong();
+    goTo("2027-04-03T18:00");
+    handInToday(deliver("cat").path("totalPence").asLong() + 1000);
+    goTo("2027-04-04T18:00");
+    handInToday(100);
+
+    assertThat(cashHeldFrom("2027-01")).isEqualTo(totalPence - 1000);
   }
 
   @Test
@@ -343,6 +353,19 @@ class StatementApiTest {
     ObjectNode basket =
         oak.shop.basket(oak.pie).put("service", "DELIVERY").put("paymentMethod", "CASH");
     return oak.handOver(oak.accept("ann", basket).path("id").asText(), courier);
+  }
+
+  private void handInToday(long pence) {
+    String handIn = "{'driverId':'cat','pence':%d}".formatted(pence);
+    done(oak.owner().post(oak.path() + "/hand-ins", handIn));
+  }
+
+  private List<String> daysInReminder() {
+    return done(oak.owner().get(oak.path() + "/cash-owed")).findValuesAsText("day");
+  }
+
+  private long cashHeldFrom(String month) {
+    return done(operator().get("/v1/statements/" + month)).at("/couriers/0/cashPence").asLong(-1);
   }
 
   private JsonNode row(String courier) {

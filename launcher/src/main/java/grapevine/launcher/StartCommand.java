@@ -227,15 +227,19 @@ final class StartCommand {
     System.out.println(
         "  note    all orders are on one disk, and are lost if it fails; make backups");
     if (replicas == 1) {
-      System.out.println(
-          "  note    with one replica manager, no orders are taken while it is down;\n"
-              + "          add another: "
-              + cluster.command("--add-replica"));
+      System.out.printf(
+          """
+            note    with one replica manager, no orders are taken while it is down;
+                    add another: %s
+          """,
+          cluster.command("--add-replica"));
     } else if (replicas == 2) {
-      System.out.println(
-          "  note    with two replica managers, if one is down, orders are still taken,\n"
-              + "          but selling limited portions, claiming deliveries and registering\n"
-              + "          names have to wait");
+      System.out.print(
+          """
+            note    with two replica managers, if one is down, orders are still taken,
+                    but selling limited portions, claiming deliveries and registering
+                    names have to wait
+          """);
     }
   }
 

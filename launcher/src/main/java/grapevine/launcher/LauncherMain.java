@@ -65,6 +65,7 @@ public final class LauncherMain {
   private static void stop(LocalCluster cluster) throws IOException {
     List<String> known = cluster.processes.known();
     List<String> running = cluster.processes.running(known);
+    cluster.endRun();
     cluster.stop(known);
     System.out.println(
         (running.isEmpty()

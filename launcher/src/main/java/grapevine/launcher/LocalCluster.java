@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -95,11 +96,13 @@ final class LocalCluster {
     }
   }
 
-  /** Prevents two launchers from starting the same processes, until {@link #unlock} or the end. */
+  /**
+   * Keeps other launchers from starting or replacing processes, until {@link #unlock} or the end.
+   */
   void lock() throws IOException {
     if (!tryLock()) {
       throw new LauncherException(
-          "another " + installation.name() + " is starting the cluster in " + data);
+          "another " + installation.name() + " is changing the cluster in " + data);
     }
   }
 
@@ -113,6 +116,26 @@ final class LocalCluster {
 
   void unlock() throws IOException {
     lock.close();
+  }
+
+  /**
+   * Names the cluster's present run, which lasts from a start with no process running until it is
+   * stopped. Empty if there is none.
+   */
+  String runId() {
+    return Processes.read(runIdFile());
+  }
+
+  void beginRun() {
+    writeWhole(runIdFile(), UUID.randomUUID() + "\n");
+  }
+
+  void endRun() throws IOException {
+    Files.deleteIfExists(runIdFile());
+  }
+
+  private Path runIdFile() {
+    return data.resolve("run/id");
   }
 
   void refuseBusyPort(String name) throws IOException {

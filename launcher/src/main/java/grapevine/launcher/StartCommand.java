@@ -30,6 +30,9 @@ final class StartCommand {
   /** Whether nothing ran before this command. Otherwise the cluster outlives it. */
   private boolean ownsCluster;
 
+  /** The run of the cluster that this command has begun or joined. It leaves later runs alone. */
+  private String runId = "";
+
   StartCommand(LocalCluster cluster, LauncherOptions options) {
     this.cluster = cluster;
     this.options = options;
@@ -74,6 +77,10 @@ final class StartCommand {
     for (String name : missing) {
       cluster.refuseBusyPort(name);
     }
+    if (ownsCluster || cluster.runId().isEmpty()) {
+      cluster.beginRun();
+    }
+    runId = cluster.runId();
     ShutdownSignalHandler.defer();
     System.err.println("Starting " + String.join(" ", missing) + " ...");
     for (String name : missing) {
@@ -251,10 +258,35 @@ final class StartCommand {
       // A client handles Ctrl-C itself.
       return clients > 0 ? clients(clients).run() : watchUntilSignal();
     } finally {
+      stopOwnedProcesses();
+    }
+  }
+
+  /** Takes the lock first, so that it interrupts no upgrade and misses no process that is added. */
+  private void stopOwnedProcesses() throws IOException {
+    if (isSameRun() && !cluster.tryLock()) {
+      System.err.println(
+          "Waiting for another "
+              + cluster.installation.name()
+              + " that is changing the cluster ...");
+      while (isSameRun() && !cluster.tryLock()) {
+        ShutdownSignalHandler.pause();
+      }
+    }
+    if (isSameRun()) {
       Set<String> owned = ownedProcesses();
       System.err.println("Stopping " + String.join(" ", owned) + " ...");
+      if (ownsCluster) {
+        cluster.endRun();
+      }
       cluster.stop(owned);
+    } else {
+      System.err.println("This launcher's cluster was stopped elsewhere, so it stops nothing.");
     }
+  }
+
+  private boolean isSameRun() {
+    return cluster.runId().equals(runId);
   }
 
   /** What this command has started, and what other commands have added to its cluster since. */
@@ -273,7 +305,7 @@ final class StartCommand {
   private int watchUntilSignal() throws IOException {
     System.out.println("  stop    Ctrl-C");
     Map<String, Stopwatch> stopped = new TreeMap<>();
-    while (!ShutdownSignalHandler.hasArrived()) {
+    while (!ShutdownSignalHandler.hasArrived() && isSameRun()) {
       for (String name : ownedProcesses()) {
         if (cluster.processes.isRunning(name)) {
           stopped.remove(name);
@@ -296,13 +328,17 @@ final class StartCommand {
   /** Another launcher may be replacing the process, or may have removed it for good. */
   private void startAgain(String name) throws IOException {
     if (cluster.tryLock()) {
-      cluster.readSettings();
-      if (cluster.settings.processesAndStandIn().contains(name)
-          && !cluster.processes.isRunning(name)) {
-        System.err.println(name + " has stopped and is being restarted");
-        cluster.start(name);
+      try {
+        cluster.readSettings();
+        if (isSameRun()
+            && cluster.settings.processesAndStandIn().contains(name)
+            && !cluster.processes.isRunning(name)) {
+          System.err.println(name + " has stopped and is being restarted");
+          cluster.start(name);
+        }
+      } finally {
+        cluster.unlock();
       }
-      cluster.unlock();
     }
   }
 }

@@ -1,10 +1,12 @@
 package grapevine.launcher;
 
+import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -175,6 +177,40 @@ class LauncherTest {
       launch(0, "--add-frontend");
       assertThat(processes.isRunning("fe2")).isTrue();
       launcher.toHandle().destroy();
+      assertThat(launcher.waitFor()).isZero();
+      assertThat(processes.known()).isEmpty();
+    } finally {
+      launcher.destroyForcibly();
+    }
+  }
+
+  @Test
+  void the_launcher_does_not_stop_a_cluster_that_was_started_after_its_own() throws Exception {
+    Process launcher = release.command("./launch.sh", "--port", port, 1, 1, 0).start();
+    try {
+      skipTo("Ctrl-C", launcher.inputReader(StandardCharsets.UTF_8).lines().iterator());
+      launch(0, "--stop");
+      launch(0, "--detach");
+      launcher.toHandle().destroy();
+      assertThat(launcher.waitFor()).isZero();
+      assertThat(processes.running(processes.known())).containsExactly("fe1", "rm1");
+    } finally {
+      launcher.destroyForcibly();
+    }
+  }
+
+  @Test
+  void the_launcher_stops_nothing_while_another_command_changes_the_cluster() throws Exception {
+    Process launcher = release.command("./launch.sh", "--port", port, 1, 1, 0).start();
+    try {
+      Iterator<String> lines = launcher.inputReader(StandardCharsets.UTF_8).lines().iterator();
+      skipTo("Ctrl-C", lines);
+      try (FileChannel lock = FileChannel.open(data.resolve("run/lock"), WRITE)) {
+        lock.lock();
+        launcher.toHandle().destroy();
+        skipTo("Waiting for another", lines);
+        assertThat(processes.running(processes.known())).containsExactly("fe1", "rm1");
+      }
       assertThat(launcher.waitFor()).isZero();
       assertThat(processes.known()).isEmpty();
     } finally {

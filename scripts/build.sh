@@ -12,6 +12,7 @@ if [ "${1-}" = --check ]; then
   if is_stale replica frontend client; then exit 1; fi
   exit 0
 fi
-# The playground's stand-in has few files of its own. Built later, it would compile the shared ones again.
+# Whenever the other parts are built, build the playground's stand-in for Stripe too. That adds only a few files,
+# whereas a build of its own would compile all the modules that it depends on a second time.
 if [ $# -eq 0 ] && [ -e "$root/standin/pom.xml" ] && is_stale replica frontend client; then set -- standin; fi
 build_if_stale replica frontend client "$@"

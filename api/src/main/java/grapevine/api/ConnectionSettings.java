@@ -114,8 +114,8 @@ public final class ConnectionSettings {
 
   /**
    * Also uses front ends that are added to the cluster later, for a program that runs for long. A
-   * thread asks the cluster for them every three seconds. They get the session too, but never over
-   * plain HTTP if all given front ends use https.
+   * thread asks the cluster for them every three seconds. They get the session too, so the client
+   * learns nothing through a tunnel or a proxy, and never goes from https to plain HTTP.
    */
   public ConnectionSettings withDiscovery() {
     return new ConnectionSettings(frontEnds, timeout, sessionFile, notices, trace, true);

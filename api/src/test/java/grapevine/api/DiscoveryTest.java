@@ -22,9 +22,13 @@ class DiscoveryTest {
   @Test
   void a_client_goes_on_at_an_added_front_end_when_the_given_one_fails(@TempDir Path folder)
       throws Exception {
-    String cluster = "{\"frontEnds\":[{\"url\":\"%s\"}]}".formatted(url(servers.second));
+    String cluster =
+        "{\"frontEnds\":[{\"url\":\"%s\"},{\"url\":\"%s\"}]}"
+            .formatted(url(servers.first), url(servers.second));
     MockResponse failure = json(503, "{}").build();
     servers.first.enqueue(json(200, cluster).build());
+    servers.second.enqueue(json(200, "{}").addHeader("Grapevine-Guest", "new").build());
+    servers.first.enqueue(json(200, "{}").build());
     servers.first.enqueue(failure);
     servers.first.enqueue(failure);
     servers.second.enqueue(json(200, cluster).build());
@@ -34,6 +38,8 @@ class DiscoveryTest {
     try (Grapevine user =
         Grapevine.connect(
             ConnectionSettings.of(url(servers.first)).withSessionFile(session).withDiscovery())) {
+      RecordedRequest check = next(servers.second);
+      assertThat(check.getHeaders().get("Authorization")).isNull();
       RecordedRequest poll = next(servers.second);
       assertThat(poll.getTarget()).isEqualTo("/v1/cluster");
       assertThat(poll.getHeaders().get("Authorization")).isNull();

@@ -1,6 +1,8 @@
 package grapevine.api.internal;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -37,11 +39,17 @@ final class FrontEndDiscovery implements AutoCloseable {
     for (HttpUrl url : frontEnds.startingAt(lastAnswered)) {
       if (!timer.isShutdown()
           && connection.attempt(url, CLUSTER, null) instanceof CallAttemptResult.Answered cluster) {
-        frontEnds.learnFrom(cluster.answer().json());
+        learn(url, cluster.answer().json());
         lastAnswered = url;
         return;
       }
     }
+  }
+
+  private void learn(HttpUrl reachedAt, JsonNode cluster) {
+    List<HttpUrl> listed =
+        ListedAddresses.parse(cluster.path("frontEnds").findValuesAsText("url").stream());
+    frontEnds.learn(ListedAddresses.checked(reachedAt, listed, frontEnds.all()));
   }
 
   @Override

@@ -182,10 +182,6 @@ public final class FrontEndFailover implements AutoCloseable {
     return frontEnds.all();
   }
 
-  KnownFrontEnds known() {
-    return frontEnds;
-  }
-
   /** The same caller at one front end. No member covers the causal tokens of two sides. */
   FrontEndFailover pinnedTo(HttpUrl url) {
     CurrentSession apart = new CurrentSession();

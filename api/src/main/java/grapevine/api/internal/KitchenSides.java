@@ -57,11 +57,15 @@ final class KitchenSides implements AutoCloseable {
   private final Map<HttpUrl, Side> others = Collections.synchronizedMap(new LinkedHashMap<>());
   private final ScheduledExecutorService timer =
       new ScheduledThreadPoolExecutor(
-          2, LiveStream::daemon, new ThreadPoolExecutor.DiscardPolicy());
+          3, LiveStream::daemon, new ThreadPoolExecutor.DiscardPolicy());
 
   // Calls that are routed read this, and must not wait for a watcher.
   private volatile List<Side> up = List.of();
   private volatile Consumer<RuntimeException> onFailure = reason -> {};
+
+  /** The front ends that the own side lists, and that may get the session. */
+  private volatile List<HttpUrl> checkedOthers = List.of();
+
   private long incompleteNanos;
   private boolean wasComplete = true;
   private volatile boolean isClosed;
@@ -130,6 +134,7 @@ final class KitchenSides implements AutoCloseable {
           onEnd.accept(reason);
         };
     var unused = timer.scheduleWithFixedDelay(this::check, 500, 500, TimeUnit.MILLISECONDS);
+    unused = timer.scheduleWithFixedDelay(this::checkListedAddresses, 1, 1, TimeUnit.SECONDS);
     unused = timer.scheduleWithFixedDelay(this::poll, POLL_SECONDS, POLL_SECONDS, TimeUnit.SECONDS);
     return stream;
   }
@@ -219,7 +224,11 @@ final class KitchenSides implements AutoCloseable {
   private void followOthers(JsonNode report) {
     HttpUrl watched =
         own.isSilentFor(DOUBT_NANOS) ? null : HttpUrl.parse(report.path("frontEnd").asText());
-    Stream<HttpUrl> named = frontEnds.known().acceptable(own.members("otherFrontEnds"));
+    // Behind a shared name, the list is usable only where a certificate proves who answers.
+    Stream<HttpUrl> certified =
+        ListedAddresses.parse(own.members("otherFrontEnds")).stream()
+            .filter(url -> url.isHttps() && !ListedAddresses.isLoopback(url));
+    Stream<HttpUrl> named = Stream.concat(certified, checkedOthers.stream());
     for (HttpUrl url : Stream.concat(frontEnds.urls().stream(), named).toList()) {
       if (!url.equals(watched) && !others.containsKey(url) && others.size() < OTHERS_MAX) {
         Side side = new Side(frontEnds.pinnedTo(url));
@@ -230,6 +239,22 @@ final class KitchenSides implements AutoCloseable {
     if (isClosed) {
       closeOthers();
     }
+  }
+
+  /** Calls front ends, so it runs without the lock that the watchers need. */
+  private void checkListedAddresses() {
+    List<HttpUrl> known = frontEnds.urls();
+    JsonNode report = own.report;
+    HttpUrl watched = report == null ? null : HttpUrl.parse(report.path("frontEnd").asText());
+    if (watched == null || !known.contains(watched)) {
+      checkedOthers = List.of();
+      return;
+    }
+    List<HttpUrl> listed =
+        ListedAddresses.parse(
+            Stream.concat(Stream.of(watched.toString()), own.members("otherFrontEnds")));
+    List<HttpUrl> trusted = Stream.concat(known.stream(), checkedOthers.stream()).toList();
+    checkedOthers = ListedAddresses.checked(watched, listed, trusted).toList();
   }
 
   /** The client's own stream reports a refusal, such as for a session that has ended. */

@@ -1,17 +1,15 @@
 package grapevine.api.internal;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import okhttp3.HttpUrl;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * The front ends that may get the client's session: those that the user has given, and then those
- * that the cluster names. The web pages keep their list by the same rules. Thread-safe.
+ * that it has learnt from the cluster. Thread-safe.
  */
 @NullMarked
 final class KnownFrontEnds {
@@ -41,36 +39,9 @@ final class KnownFrontEnds {
   }
 
   /**
-   * Takes the front ends from an answer to {@code GET /v1/cluster}. One that has left the cluster
-   * is dropped, so that it gets no session. But while a replica manager is silent, a missing front
-   * end may only be on the other side of a network partition.
+   * Replaces what was learnt, so that an address which the cluster has given up gets no session.
    */
-  synchronized void learnFrom(JsonNode cluster) {
-    boolean isAnySilent =
-        cluster.path("replicaManagers").findValuesAsText("status").contains("OFFLINE");
-    Stream<HttpUrl> named = acceptable(cluster.path("frontEnds").findValuesAsText("url").stream());
-    learnt =
-        Stream.concat(named, isAnySilent ? learnt.stream() : Stream.empty())
-            .filter(url -> !given.contains(url))
-            .distinct()
-            .limit(LEARNT_MAX)
-            .toList();
-  }
-
-  /**
-   * Those of the cluster's URLs that may get the session. It never goes from TLS to plain HTTP, and
-   * the loopback address of a cluster elsewhere would be some other program on this machine.
-   */
-  Stream<HttpUrl> acceptable(Stream<String> named) {
-    boolean needsTls = given.stream().allMatch(HttpUrl::isHttps);
-    boolean isClusterHere = given.stream().anyMatch(KnownFrontEnds::isThisMachine);
-    return named
-        .map(HttpUrl::parse)
-        .filter(Objects::nonNull)
-        .filter(url -> (url.isHttps() || !needsTls) && (isClusterHere || !isThisMachine(url)));
-  }
-
-  private static boolean isThisMachine(HttpUrl url) {
-    return url.host().matches("(.*\\.)?localhost|127\\.[0-9.]+|0\\.0\\.0\\.0|::1?");
+  void learn(Stream<HttpUrl> urls) {
+    learnt = urls.filter(url -> !given.contains(url)).distinct().limit(LEARNT_MAX).toList();
   }
 }

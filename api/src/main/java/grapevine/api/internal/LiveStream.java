@@ -93,16 +93,17 @@ public final class LiveStream implements AutoCloseable {
     try {
       ReconnectBackoff backoff = new ReconnectBackoff(frontEnds.all().size(), new Random());
       long failures = 0;
-      boolean wasLost = false;
+      boolean isOutageReported = false;
       for (HttpUrl at = frontEnds.all().get(0); !isClosed; at = frontEnds.after(at)) {
         long startNanos = System.nanoTime();
         Duration retryAfter = follow(at, feed);
         failures = isConnected.getAndSet(false) ? 0 : failures + 1;
-        boolean isLost = failures >= frontEnds.all().size() || (wasLost && failures > 0);
-        if (isLost && !wasLost && !isClosed) {
+        if (failures == 0) {
+          isOutageReported = false;
+        } else if (failures >= frontEnds.all().size() && !isOutageReported && !isClosed) {
+          isOutageReported = true;
           onConnection.accept(false);
         }
-        wasLost = isLost;
         if (!isClosed) { // the watcher may have swallowed the interrupt
           pause.of(backoff.next(Duration.ofNanos(System.nanoTime() - startNanos), retryAfter));
         }

@@ -2,11 +2,9 @@ package grapevine.api.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import okhttp3.HttpUrl;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -21,39 +19,39 @@ class KnownFrontEndsTest {
 
   @Test
   void the_session_goes_neither_to_plain_http_nor_to_this_machine_for_a_cluster_elsewhere() {
-    known.learnFrom(
-        cluster("ACTIVE", "http://three.shop.test", "https://127.0.0.1:8081", "?", ADDED, GIVEN));
-    assertThat(urls()).containsExactly(GIVEN, ADDED);
+    assertThat(usable(GIVEN, "http://three.shop.test", "https://127.0.0.1:8081", "?", ADDED, GIVEN))
+        .containsExactly(ADDED, GIVEN);
   }
 
   @Test
-  void a_missing_front_end_is_dropped_unless_a_replica_manager_is_silent() {
-    known.learnFrom(cluster("ACTIVE", ADDED));
-    known.learnFrom(cluster("OFFLINE"));
-    assertThat(urls()).containsExactly(GIVEN, ADDED);
-    known.learnFrom(cluster("ACTIVE"));
-    assertThat(urls()).containsExactly(GIVEN);
+  void a_list_without_the_address_that_was_reached_is_not_used() {
+    assertThat(usable(GIVEN, ADDED)).isEmpty();
+    assertThat(usable("http://localhost:9000/", "http://127.0.0.1:8080/")).isEmpty();
+  }
+
+  @Test
+  void a_loopback_address_leads_to_no_other_machine() {
+    String tunnel = "http://127.0.0.1:8080/";
+    assertThat(usable(tunnel, tunnel, "http://two.shop.test:8080/")).containsExactly(tunnel);
+  }
+
+  @Test
+  void a_front_end_that_was_dropped_is_not_tried() {
+    known.learn(Stream.of(HttpUrl.get(ADDED)));
+    known.learn(Stream.empty());
     assertThat(known.startingAt(HttpUrl.get(ADDED))).containsExactly(HttpUrl.get(GIVEN));
   }
 
   @Test
   void at_most_sixteen_are_learnt() {
-    String[] many =
-        IntStream.range(0, 64).mapToObj(n -> "https://fe" + n + ".test").toArray(String[]::new);
-    known.learnFrom(cluster("ACTIVE", many));
-    assertThat(urls()).hasSize(1 + 16);
+    known.learn(IntStream.range(0, 64).mapToObj(n -> HttpUrl.get("https://fe" + n + ".test")));
+    assertThat(known.all()).hasSize(1 + 16);
   }
 
-  private List<String> urls() {
-    return known.all().stream().map(HttpUrl::toString).toList();
-  }
-
-  private static JsonNode cluster(String replicaStatus, String... frontEnds) {
-    ObjectNode cluster = JsonNodeFactory.instance.objectNode();
-    cluster.putArray("replicaManagers").addObject().put("status", replicaStatus);
-    for (String url : frontEnds) {
-      cluster.withArray("frontEnds").addObject().put("url", url);
-    }
-    return cluster;
+  private static List<String> usable(String reachedAt, String... listed) {
+    return ListedAddresses.usableFrom(
+            HttpUrl.get(reachedAt), ListedAddresses.parse(Stream.of(listed)))
+        .map(HttpUrl::toString)
+        .toList();
   }
 }

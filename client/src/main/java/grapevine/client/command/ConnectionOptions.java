@@ -66,8 +66,8 @@ final class ConnectionOptions {
     return connect(terminal, frontEnds(terminal), verbose, () -> true);
   }
 
-  /** For a command that stays open while front ends come and go. */
-  Connection connectForLong(UserTerminal terminal) {
+  /** For a command that stays open: it also uses front ends that are added to the cluster later. */
+  Connection connectWithDiscovery(UserTerminal terminal) {
     return connect(terminal, withDiscovery(terminal), verbose, () -> true);
   }
 
@@ -147,6 +147,7 @@ final class ConnectionOptions {
   }
 
   private ConnectionSettings withDiscovery(UserTerminal terminal) {
+    // For tests, whose fake front ends answer only the requests that they expect.
     boolean isOff = "off".equals(terminal.environment().get("GRAPEVINE_DISCOVERY"));
     return isOff ? frontEnds(terminal) : frontEnds(terminal).withDiscovery();
   }

@@ -47,7 +47,7 @@ final class GossipCommands {
     Screen screen = context.screen();
     GossipText gossip = new GossipText(ZoneId.systemDefault());
     List<String> shownTable = List.of();
-    try (Connection api = connection.connectForLong(context.terminal())) {
+    try (Connection api = connection.connectWithDiscovery(context.terminal())) {
       while (true) {
         // The steps come first, because a caller who may not see the cluster is refused there.
         gossip

@@ -286,7 +286,7 @@ class OrderDialogueTest extends ClientTestBase {
     String input = TO_REVIEW + "\n" + DETAILS + "yes\nq\n";
     assertThat(client.run(url(client.first), input, "order")).isEqualTo(7);
     String key = requests().get(3).getHeaders().get("Idempotency-Key");
-    assertThat(client.out).contains("  " + key);
+    assertThat(client.out).contains("  --key " + key);
   }
 
   @Test
@@ -317,7 +317,8 @@ class OrderDialogueTest extends ClientTestBase {
 
     assertThat(client.out.replaceAll("\\s+", " "))
         .containsOnlyOnce("ACCEPTED, ready at 18:25")
-        .contains("PLACED ACCEPTED, ready at 18:25 COMPLETED. Delivered. To see it again:");
+        .contains(
+            "PLACED ACCEPTED, ready at 18:25 COMPLETED. Delivered. You have placed order o-77.");
   }
 
   @Test
@@ -378,10 +379,36 @@ class OrderDialogueTest extends ClientTestBase {
   }
 
   @Test
+  void the_end_of_input_after_an_order_names_that_order() {
+    enqueue(ApiBodies.RESTAURANTS, ApiBodies.MENU, ApiBodies.QUOTE, ApiBodies.ORDER);
+    client.first.enqueue(events(ApiBodies.ORDER));
+    String input = TO_REVIEW + "\n" + DETAILS + "\nyes\n";
+
+    assertThat(client.run(url(client.first), input, "order")).isZero();
+    assertThat(client.out).contains("You have placed order o-77.");
+    assertThat(client.out + client.errText).doesNotContain("Nothing was ordered");
+  }
+
+  @Test
+  void an_advised_command_can_be_pasted_and_acts_as_the_same_guest() {
+    client.session = client.session.resolveSibling("ann's file.json");
+    enqueue(ApiBodies.RESTAURANTS, ApiBodies.MENU, ApiBodies.QUOTE, ApiBodies.ORDER);
+    client.first.enqueue(events(ApiBodies.ORDER));
+    String input = TO_REVIEW + "\n" + DETAILS + "\nyes\n";
+    client.run(client.refused(), input, "order", "--front-end", url(client.first));
+
+    assertThat(client.out.replaceAll(" \\\\\\n +", " "))
+        .contains(
+            "grapevine show o-77 --front-end %s --session %s/ann\\'s\\ file.json\n"
+                .formatted(url(client.first), client.session.getParent()));
+  }
+
+  @Test
   void input_that_ends_early_orders_nothing() {
     enqueue(ApiBodies.RESTAURANTS, ApiBodies.MENU);
     assertThat(client.run(url(client.first), "DH1 3LE\n1\n1", "order")).isEqualTo(1);
-    assertThat(client.errText).contains("Nothing was ordered");
+    assertThat(client.errText).contains("The input ended before the order was placed.");
+    assertThat(client.out).contains("Nothing was ordered.");
   }
 
   /** A stream that sends these orders and ends. */

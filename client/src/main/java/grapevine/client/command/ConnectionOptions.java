@@ -1,6 +1,7 @@
 package grapevine.client.command;
 
 import grapevine.api.ConnectionSettings;
+import grapevine.client.dialogue.CommandAdvice;
 import grapevine.client.dialogue.LineSource;
 import grapevine.client.request.Connection;
 import grapevine.client.terminal.HomeFolder;
@@ -60,6 +61,10 @@ final class ConnectionOptions {
 
   boolean namesFrontEnds(UserTerminal terminal) {
     return !urls(terminal).equals(List.of(defaultFrontEnd));
+  }
+
+  CommandAdvice commandAdvice() {
+    return new CommandAdvice(frontEnds == null ? List.of() : frontEnds, session);
   }
 
   Connection connect(UserTerminal terminal) {

@@ -1,5 +1,6 @@
 package grapevine.client.command;
 
+import grapevine.client.dialogue.CommandAdvice;
 import grapevine.client.dialogue.LineSource;
 import grapevine.client.dialogue.Prompt;
 import grapevine.client.request.Connection;
@@ -37,6 +38,10 @@ final class InteractiveCommandMixin extends CommandContext {
             () -> dialogue.run(api, prompt, screen()).number());
       }
     }
+  }
+
+  CommandAdvice commandAdvice() {
+    return connection.commandAdvice();
   }
 
   Connection connectWithoutSession() {

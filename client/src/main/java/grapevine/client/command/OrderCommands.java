@@ -48,7 +48,7 @@ final class OrderCommands {
     return dialogue.talk(
         "grapevine place",
         (api, prompt, screen) ->
-            new OrderDialogue(api, prompt, screen, method, crew)
+            new OrderDialogue(api, prompt, screen, method, crew, dialogue.commandAdvice())
                 .run(dialogue.terminal().waitDisplay()));
   }
 

@@ -1,13 +1,14 @@
 package grapevine.client.demo;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import grapevine.api.GrapevineException;
 import grapevine.api.Request;
+import grapevine.client.json.JsonCodec;
 import grapevine.client.json.Order;
 import grapevine.client.json.Page;
 import grapevine.client.request.Connection;
 import grapevine.client.request.Requests;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -17,25 +18,30 @@ import org.jspecify.annotations.NullMarked;
  * Plays the kitchen and the courier for an order that somebody has placed in the demo. It needs the
  * cluster's key, because only an operator can give a restaurant an owner.
  *
+ * <p>The key alone cannot move an order, so each shift has two new accounts. They have random
+ * names, and a random password that is never stored. At its end, the shift gives the restaurant
+ * back and deletes them.
+ *
  * @param connect opens a connection that does not use the customer's session
  * @param credential the cluster's; empty if the user has not given the key
  */
 @NullMarked
 public record DemoCrew(Supplier<Connection> connect, Optional<String> credential) {
-  private static final String COOK = "Demo cook";
-  private static final String COURIER = "Demo courier";
+  private static final String COOK = "Demo cook ";
+  private static final String COURIER = "Demo courier ";
+  private static final int NAME_SUFFIX_CHARS = 8;
 
-  private record Listed(String id, String owner) {}
+  private record RestaurantWithOwner(String id, String owner) {}
 
   public boolean hasKey() {
     return credential.isPresent();
   }
 
-  /** Makes the cook the restaurant's owner. Throws {@link DemoFailed} if it has another. */
+  /** Makes a new cook the restaurant's owner. Throws {@link DemoFailed} if it has an owner. */
   public Shift start(String restaurantId) {
-    Shift shift = new Shift(credential.orElseThrow(), connect.get());
+    Shift shift = new Shift(credential.orElseThrow(), restaurantId, connect.get());
     try {
-      shift.takeOver(restaurantId);
+      shift.takeOver();
       return shift;
     } catch (RuntimeException e) {
       shift.close();
@@ -46,13 +52,18 @@ public record DemoCrew(Supplier<Connection> connect, Optional<String> credential
   /** Cook and courier take turns on one connection, so the courier sees what the cook has done. */
   public static final class Shift implements AutoCloseable {
     private final String credential;
+    private final String restaurantId;
+    private final String password = UUID.randomUUID().toString();
     private final DemoUser cook;
     private final DemoUser courier;
+    private final List<String> createdAccounts = new ArrayList<>();
 
-    private Shift(String credential, Connection api) {
+    private Shift(String credential, String restaurantId, Connection api) {
+      String suffix = UUID.randomUUID().toString().substring(0, NAME_SUFFIX_CHARS);
       this.credential = credential;
-      this.cook = new DemoUser(COOK, api);
-      this.courier = new DemoUser(COURIER, api);
+      this.restaurantId = restaurantId;
+      this.cook = new DemoUser(COOK + suffix, api);
+      this.courier = new DemoUser(COURIER + suffix, api);
     }
 
     /** Makes the move that follows the order's status. */
@@ -74,54 +85,73 @@ public record DemoCrew(Supplier<Connection> connect, Optional<String> credential
       }
     }
 
+    /** Throws {@link DemoFailed} if the restaurant or an account could not be given up. */
     @Override
     public void close() {
-      cook.api().close();
+      try (Connection api = cook.api()) {
+        if (api.isLoggedIn()) {
+          api.logOut();
+        }
+        // An operator may have given the restaurant to somebody else meanwhile.
+        if (!createdAccounts.isEmpty() && owner().equals(cook.name())) {
+          String nobody = JsonCodec.write("account", null);
+          api.send(
+              Requests.changeSetting(restaurantId, "owner", nobody).withCredential(credential));
+        }
+        for (String name : createdAccounts) {
+          api.send(Request.delete("/v1/accounts/{name}", name).withCredential(credential));
+        }
+      } catch (GrapevineException e) {
+        throw new DemoFailed(
+            "The accounts %s could not be deleted (%s). Nobody knows their password. %s"
+                .formatted(String.join(" and ", createdAccounts), e.title(), howToFree()));
+      }
     }
 
-    private void takeOver(String restaurantId) {
-      String owner = ownerOf(restaurantId);
+    private String howToFree() {
+      return "If the cook stays its owner, free the restaurant with: grapevine account own "
+          + restaurantId
+          + " --nobody --cluster-key KEY";
+    }
+
+    private void takeOver() {
+      String owner = owner();
       DemoFailed.unless(
-          owner.isEmpty() || owner.equals(COOK),
+          !owner.startsWith(COOK), owner + " is cooking here for another client. " + howToFree());
+      DemoFailed.unless(
+          owner.isEmpty(),
           owner + " runs this restaurant, and can answer with: grapevine kitchen " + restaurantId);
       signUp(cook, "RESTAURANT");
       signUp(courier, "COURIER");
-      if (owner.isEmpty()) {
-        cook.own(restaurantId, credential);
-      }
       logIn(cook);
+      cook.becomeOwnerOf(restaurantId, credential);
     }
 
-    /** The name of the account; empty if there is none. */
-    private String ownerOf(String restaurantId) {
+    /** The name of the account that owns the restaurant; empty if there is none. */
+    private String owner() {
       Request search =
           Request.get("/v1/office/restaurants")
               .withParameter("q", restaurantId)
               .withCredential(credential);
-      Page<Listed> page = cook.send(search).asPageOf(Listed.class);
+      Page<RestaurantWithOwner> page = cook.send(search).asPageOf(RestaurantWithOwner.class);
       while (true) {
-        for (Listed listed : page.items()) {
-          if (listed.id().equals(restaurantId)) {
-            return listed.owner();
+        for (RestaurantWithOwner restaurant : page.items()) {
+          if (restaurant.id().equals(restaurantId)) {
+            return restaurant.owner();
           }
         }
         if (!page.isCut()) {
           return "";
         }
-        page = cook.send(search.withParameter("cursor", page.nextCursor())).asPageOf(Listed.class);
+        page =
+            cook.send(search.withParameter("cursor", page.nextCursor()))
+                .asPageOf(RestaurantWithOwner.class);
       }
     }
 
     private void signUp(DemoUser person, String role) {
-      try {
-        person.send(
-            Requests.createAccount(person.name(), password(), role).withCredential(credential));
-      } catch (GrapevineException e) {
-        // An earlier order has created the account.
-        if (!e.code().equals("NAME_TAKEN")) {
-          throw e;
-        }
-      }
+      person.send(Requests.createAccount(person.name(), password, role).withCredential(credential));
+      createdAccounts.add(person.name());
     }
 
     private void handOver(Order order) {
@@ -135,12 +165,7 @@ public record DemoCrew(Supplier<Connection> connect, Optional<String> credential
     }
 
     private void logIn(DemoUser person) {
-      person.api().logIn(person.name(), password(), null);
-    }
-
-    /** The accounts stay if the demo becomes a real shop, so only the key may open them. */
-    private String password() {
-      return UUID.nameUUIDFromBytes(("demo crew " + credential).getBytes(UTF_8)).toString();
+      person.api().logIn(person.name(), password, null);
     }
   }
 }

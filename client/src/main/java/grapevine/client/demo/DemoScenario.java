@@ -107,7 +107,7 @@ public final class DemoScenario {
             .findFirst()
             .orElseThrow(() -> new DemoFailed("No restaurant is open near " + POSTCODE));
     signUp(bella, "RESTAURANT");
-    bella.own(restaurant.id(), stage.credential());
+    bella.becomeOwnerOf(restaurant.id(), stage.credential());
     narrator.tells("Bella", "gets an account and runs " + restaurant.name() + ".");
     signUp(rita, "COURIER");
     signUp(tom, "COURIER");
@@ -133,10 +133,11 @@ public final class DemoScenario {
         "orders as a guest at front end 1: %d x %s, delivered to %s, for %s."
             .formatted(
                 quantity, dish.name(), POSTCODE, narrator.screen().money(quote.totalPence())));
-    own(ann); // gives her a guest identity
+    orderIdsOf(ann); // gives her a guest identity
     orderId = postedAtOnce(basket);
     signUp(ann, null);
-    DemoFailed.unless(own(ann).equals(List.of(orderId)), "Her order is missing from her account");
+    DemoFailed.unless(
+        orderIdsOf(ann).equals(List.of(orderId)), "Her order is missing from her account");
     narrator.tells("Ann", "signs up; the order she placed as a guest now belongs to her account.");
   }
 
@@ -157,7 +158,7 @@ public final class DemoScenario {
         ids.size() == 1, POSTS + " requests with one idempotency key created the orders " + ids);
     String id = ids.iterator().next();
     Order placed = answers.get(0);
-    DemoFailed.unless(own(ann).equals(List.of(id)), "Ann does not have exactly one order");
+    DemoFailed.unless(orderIdsOf(ann).equals(List.of(id)), "Ann does not have exactly one order");
     narrator.tells(
         "Ann",
         "is impatient: her device sends the order %d times simultaneously, to both front ends, with one key. One order is placed (%d ms), and %d replica managers have it before she gets an answer."
@@ -303,7 +304,8 @@ public final class DemoScenario {
     narrator.act("The end");
     Order order = ann.send(Requests.order(orderId)).as(Order.class);
     DemoFailed.unless(order.status().equals("COMPLETED"), "Ann sees " + order);
-    DemoFailed.unless(own(ann).equals(List.of(orderId)), "Ann does not have exactly one order");
+    DemoFailed.unless(
+        orderIdsOf(ann).equals(List.of(orderId)), "Ann does not have exactly one order");
     narrator.tells("cluster", "One order, one courier, nothing lost, nothing duplicated.");
   }
 
@@ -337,7 +339,7 @@ public final class DemoScenario {
                     "The demo needs a dish without options, but the menu has none in stock"));
   }
 
-  private static List<String> own(DemoUser person) {
+  private static List<String> orderIdsOf(DemoUser person) {
     return ids(person.send(Request.get("/v1/orders")));
   }
 

@@ -44,7 +44,7 @@ record DemoUser(String name, Connection api) {
     send(Requests.move(orderId, word, Requests.StatusChange.PLAIN));
   }
 
-  void own(String restaurantId, String credential) {
+  void becomeOwnerOf(String restaurantId, String credential) {
     send(
         Requests.changeSetting(restaurantId, "owner", JsonCodec.write("account", name))
             .withCredential(credential));

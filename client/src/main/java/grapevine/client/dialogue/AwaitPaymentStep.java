@@ -78,10 +78,8 @@ record AwaitPaymentStep(DialogueContext conversation) {
   }
 
   private DialogueStep unpaid(Order order) {
-    conversation.say(
-        "The order is not paid yet, and will expire unless you pay. To pay: grapevine pay "
-            + order.id());
+    conversation.draft().placed = order;
     conversation.draft().exitCode = ExitCode.FAILED;
-    return DialogueStep.LEAVE;
+    return conversation.leave();
   }
 }

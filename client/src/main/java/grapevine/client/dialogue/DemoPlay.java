@@ -21,16 +21,22 @@ final class DemoPlay implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofMillis(1_200);
 
   private static final String HELP =
-      "With yes, the accounts Demo cook and Demo courier take your order to its end, and Demo cook"
-          + " becomes the restaurant's owner. With no, you get the commands to do that yourself.";
+      "With yes, a cook and a courier take your order to its end. The cook owns the restaurant"
+          + " meanwhile, and both accounts are then deleted. With no, you get the commands to do"
+          + " that yourself.";
 
   private record Settings(boolean demo) {}
 
   private final DialogueContext conversation;
   private final DemoCrew crew;
-  private DemoCrew.@Nullable Shift shift;
+
+  /** Ctrl-C ends the process without unwinding the dialogue's thread. */
+  private final Thread shutdownHook = new Thread(this::endShift, "demo crew");
+
+  private volatile DemoCrew.@Nullable Shift shift;
+  private volatile boolean isOver;
   private String status = "";
-  private boolean isAnswered;
+  private boolean hasMovedForStatus;
   private long dueNanos;
 
   DemoPlay(DialogueContext conversation, DemoCrew crew) {
@@ -47,7 +53,7 @@ final class DemoPlay implements AutoCloseable {
       PromptReply reply =
           conversation.ask("Demo: shall I play the kitchen and the courier? [yes]", HELP);
       if (reply.says("") || reply.says("y") || reply.says("yes")) {
-        attempt(() -> shift = crew.start(conversation.draft().restaurant.id()));
+        attempt(this::startShift);
         return Optional.empty();
       }
       if (reply.isBack() || reply.says("n") || reply.says("no")) {
@@ -62,23 +68,48 @@ final class DemoPlay implements AutoCloseable {
   }
 
   /** Called often. Makes the next move once the user has had time to see this status. */
-  void goOn(Order order) {
+  void advanceIfDue(Order order) {
     DemoCrew.Shift working = shift;
     if (!order.status().equals(status)) {
       status = order.status();
-      isAnswered = false;
+      hasMovedForStatus = false;
       dueNanos = System.nanoTime() + PAUSE.toNanos();
-    } else if (working != null && !isAnswered && System.nanoTime() - dueNanos >= 0) {
-      isAnswered = true;
+    } else if (working != null && !hasMovedForStatus && System.nanoTime() - dueNanos >= 0) {
+      hasMovedForStatus = true;
       attempt(() -> working.advance(order));
     }
   }
 
   @Override
   public void close() {
-    if (shift != null) {
-      shift.close();
-      shift = null;
+    endShift();
+    try {
+      Runtime.getRuntime().removeShutdownHook(shutdownHook);
+    } catch (IllegalStateException alreadyShuttingDown) {
+      // The hook finds the shift ended.
+    }
+  }
+
+  /** Synchronized, so that Ctrl-C waits until there is a whole shift to end. */
+  private synchronized void startShift() {
+    try {
+      Runtime.getRuntime().addShutdownHook(shutdownHook);
+    } catch (IllegalStateException alreadyShuttingDown) {
+      return;
+    }
+    shift = crew.start(conversation.draft().restaurant.id());
+  }
+
+  private synchronized void endShift() {
+    DemoCrew.Shift ending = shift;
+    shift = null;
+    isOver = true;
+    if (ending != null) {
+      try {
+        ending.close();
+      } catch (DemoFailed failure) {
+        conversation.say(String.valueOf(failure.getMessage()));
+      }
     }
   }
 
@@ -97,13 +128,19 @@ final class DemoPlay implements AutoCloseable {
   private void attempt(Runnable work) {
     try {
       work.run();
-      return;
     } catch (GrapevineException failure) {
-      conversation.explain(failure);
+      stopPlaying(() -> conversation.explain(failure));
     } catch (DemoFailed failure) {
-      conversation.say(String.valueOf(failure.getMessage()));
+      stopPlaying(() -> conversation.say(String.valueOf(failure.getMessage())));
     }
-    close();
+  }
+
+  private void stopPlaying(Runnable tellWhy) {
+    if (isOver) {
+      return; // Ctrl-C has deleted the accounts in the middle of a move.
+    }
+    tellWhy.run();
+    endShift();
     conversation.say("The client has stopped playing. Your order stays as it is.");
   }
 
@@ -123,5 +160,9 @@ final class DemoPlay implements AutoCloseable {
                 "  grapevine account create rider --role courier --cluster-key KEY",
                 "  grapevine login rider --session rider.json",
                 "  grapevine courier --session rider.json"));
+    CommandAdvice advice = conversation.advice();
+    if (!advice.frontEnds().isEmpty()) {
+      conversation.say("Add this to each: " + advice.frontEndOption());
+    }
   }
 }

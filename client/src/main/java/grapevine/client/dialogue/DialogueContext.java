@@ -2,6 +2,7 @@ package grapevine.client.dialogue;
 
 import grapevine.api.GrapevineException;
 import grapevine.client.json.Order;
+import grapevine.client.json.TextSanitizer;
 import grapevine.client.request.Connection;
 import grapevine.client.request.ExitCode;
 import grapevine.client.text.OrderText;
@@ -10,7 +11,8 @@ import grapevine.client.text.Screen;
 import java.util.OptionalInt;
 
 /** The objects that all steps of the interactive ordering dialogue share. */
-record DialogueContext(Connection api, Prompt prompt, Screen screen, OrderDraft draft) {
+record DialogueContext(
+    Connection api, Prompt prompt, Screen screen, CommandAdvice advice, OrderDraft draft) {
 
   PromptReply ask(String question, String help) {
     return prompt.ask(Question.personal(question, help));
@@ -24,60 +26,70 @@ record DialogueContext(Connection api, Prompt prompt, Screen screen, OrderDraft 
     screen.paragraph(text);
   }
 
+  /** Prints a sentence, and below it a command with this client's options. */
+  void advise(String sentence, String command) {
+    say(sentence);
+    advice.lines(TextSanitizer.clean(command), screen.width()).forEach(screen::line);
+  }
+
   void explain(GrapevineException failure) {
     screen.show(ProblemText.lines(screen, failure));
   }
 
   DialogueContext forAnotherOrder() {
-    return new DialogueContext(api, prompt, screen, draft.next());
+    return new DialogueContext(api, prompt, screen, advice, draft.next());
   }
 
   /** Prints what has been ordered, after Ctrl-C. Any thread may call it. */
   void interrupted() {
     draft.isInterrupted = true;
     screen.line("");
-    if (draft.isPlacing || draft.outcomeUnknown) {
-      printUnknownOutcome();
-    } else {
-      printOrdered("Interrupted. ");
-    }
+    tellWhatWasOrdered("Interrupted. ");
     draft.exitCode = ExitCode.INTERRUPTED;
   }
 
-  private void printOrdered(String start) {
-    Order placed = draft.placed;
-    Order last = placed != null ? placed : draft.earlier;
+  /** Ends the dialogue after {@code q} or the end of input. */
+  DialogueStep leave(PromptReply reply) {
+    if (draft.outcomeUnknown) {
+      draft.exitCode = ExitCode.OUTCOME_UNKNOWN;
+    } else if (reply.kind() == PromptReply.Kind.END && draft.lastPlaced() == null) {
+      screen.notice("The input ended before the order was placed.");
+      draft.exitCode = ExitCode.FAILED;
+    }
+    return leave();
+  }
+
+  DialogueStep leave() {
+    tellWhatWasOrdered("");
+    return DialogueStep.LEAVE;
+  }
+
+  /** Every way of leaving the dialogue ends with this. */
+  private void tellWhatWasOrdered(String start) {
+    if (draft.isPlacing || draft.outcomeUnknown) {
+      say("We do not know whether your order was placed.");
+      advise("Check your orders with:", "grapevine orders");
+      advise(
+          "To retry without ordering twice, give grapevine place these options:",
+          "--key " + draft.idempotencyKey());
+      return;
+    }
+    Order last = draft.lastPlaced();
     if (last == null) {
       say(start + "Nothing was ordered.");
       return;
     }
-    String rest = placed == null ? " Nothing else was ordered." : "";
+    String rest = draft.placed == null ? " Nothing else was ordered." : "";
     say(start + "You have placed order " + OrderText.number(last) + "." + rest);
-    say(
-        last.isAwaitingPayment()
-            ? "It expires unless it is paid. To pay: grapevine pay " + last.id()
-            : "To see it again: grapevine show " + last.id());
+    adviseOn(last);
   }
 
-  private void printUnknownOutcome() {
-    screen.paragraph("We do not know whether your order was placed.");
-    screen.paragraph("Check your orders with: grapevine orders");
-    screen.paragraph("To retry without ordering twice, use grapevine place with this --key:");
-    screen.line("  " + draft.idempotencyKey());
-  }
-
-  /** Ends the dialogue after {@code q} or the end of input, and prints the state of the order. */
-  DialogueStep leave(PromptReply reply) {
-    if (draft.outcomeUnknown) {
-      printUnknownOutcome();
-      draft.exitCode = ExitCode.OUTCOME_UNKNOWN;
-    } else if (reply.kind() == PromptReply.Kind.END) {
-      screen.notice("The input ended before the order was placed. Nothing was ordered.");
-      draft.exitCode = ExitCode.FAILED;
+  void adviseOn(Order order) {
+    if (order.isAwaitingPayment()) {
+      advise("It expires unless it is paid. To pay:", "grapevine pay " + order.id());
     } else {
-      printOrdered("");
+      advise("To see it again:", "grapevine show " + order.id());
     }
-    return DialogueStep.LEAVE;
   }
 
   /** Handles a reply without text: goes back one step, or ends the dialogue. */

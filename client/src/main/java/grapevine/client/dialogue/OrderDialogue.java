@@ -20,9 +20,14 @@ public final class OrderDialogue {
    * @param method how the first order is paid; null if the user has not said
    */
   public OrderDialogue(
-      Connection api, Prompt prompt, Screen screen, PaymentMethod method, DemoCrew crew) {
+      Connection api,
+      Prompt prompt,
+      Screen screen,
+      PaymentMethod method,
+      DemoCrew crew,
+      CommandAdvice advice) {
     this.crew = crew;
-    this.conversation = new DialogueContext(api, prompt, screen, new OrderDraft());
+    this.conversation = new DialogueContext(api, prompt, screen, advice, new OrderDraft());
     conversation.draft().paymentMethod = method;
   }
 

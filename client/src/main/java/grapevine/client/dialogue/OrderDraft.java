@@ -98,6 +98,11 @@ final class OrderDraft {
     return idempotencyKey;
   }
 
+  /** The newest order of this dialogue; null if there is none. */
+  Order lastPlaced() {
+    return placed != null ? placed : earlier;
+  }
+
   /** Called after a refusal, which placed no order: the next attempt needs a new key. */
   void startNewCheckout() {
     idempotencyKey = null;

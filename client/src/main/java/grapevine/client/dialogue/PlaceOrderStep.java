@@ -108,7 +108,8 @@ record PlaceOrderStep(DialogueContext conversation) {
         Request request = Requests.place(draft.request(), draft.idempotencyKey());
         draft.isPlacing = true;
         if (draft.isInterrupted) {
-          // The user may already have read that nothing was ordered.
+          // Ctrl-C is handled by another thread. If it came before isPlacing was set, that thread
+          // prints "Nothing was ordered", so the order must not be sent now.
           draft.isPlacing = false;
           return DialogueStep.LEAVE;
         }

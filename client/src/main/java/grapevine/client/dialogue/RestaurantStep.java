@@ -17,6 +17,8 @@ final class RestaurantStep {
       "Type a restaurant's number, or search for a dish, a cuisine or a name, such as pizza. Tab"
           + " completes names. If there are more restaurants, n shows them. b ends a search.";
 
+  private record Choice(Restaurant restaurant, String searchWords) {}
+
   private final DialogueContext conversation;
   private final OrderDraft draft;
   private final Pager pager;
@@ -40,44 +42,48 @@ final class RestaurantStep {
         return conversation.backOrLeave(reply, DialogueStep.POSTCODE);
       } else if (Pager.asksForMore(reply)) {
         showMore(more);
-      } else if (chooses(reply.text(), names)) {
-        return DialogueStep.BASKET;
+      } else {
+        Optional<Choice> choice = selectOrSearch(reply.text(), names);
+        if (choice.isPresent()) {
+          draft.choose(choice.get().restaurant());
+          draft.foundBy = choice.get().searchWords();
+          return DialogueStep.BASKET;
+        }
       }
     }
   }
 
-  private boolean chooses(String typed, List<String> names) {
+  /** Returns the one restaurant that the text means. Otherwise, prints a list or a hint. */
+  private Optional<Choice> selectOrSearch(String typed, List<String> names) {
     ListSelection chosen = ListSelection.of(typed, names);
     boolean isNumber = typed.matches("\\d*");
     if (chosen.index().isPresent()) {
       Restaurant restaurant = draft.restaurants.get(chosen.index().getAsInt());
       boolean isItsNumber = DialogueContext.number(typed, 1, names.size()).isPresent();
       if (isItsNumber || FoldedText.of(typed).equals(FoldedText.of(restaurant.name()))) {
-        choose(restaurant, draft.search);
-        return true;
+        return Optional.of(new Choice(restaurant, draft.search));
       }
     }
     if (isNumber || typed.length() > SEARCH_CHARS_MAX) {
       conversation.say(
           "Type the number of a restaurant, from 1 to " + names.size() + ", or a few words.");
-      return false;
+      return Optional.empty();
     }
-    return searches(typed);
+    return search(typed);
   }
 
-  /** True if only one restaurant matches, which is then chosen. */
-  private boolean searches(String typed) {
+  /** Returns the only match. Otherwise, lists the matches or suggests another word. */
+  private Optional<Choice> search(String typed) {
     Restaurant.SearchResults found = find(typed);
     if (found.items().size() == 1 && found.nextCursor().isEmpty()) {
-      choose(found.items().get(0), typed);
-      return true;
+      return Optional.of(new Choice(found.items().get(0), typed));
     }
     if (found.items().isEmpty()) {
       suggest(typed);
     } else {
       list(typed, found);
     }
-    return false;
+    return Optional.empty();
   }
 
   private void suggest(String typed) {
@@ -92,11 +98,6 @@ final class RestaurantStep {
     }
     conversation.say(nothing + "Did you mean \"" + meant.orElseThrow() + "\"?");
     list(meant.orElseThrow(), found.get());
-  }
-
-  private void choose(Restaurant restaurant, String search) {
-    draft.choose(restaurant);
-    draft.foundBy = search;
   }
 
   private Restaurant.SearchResults find(String words) {

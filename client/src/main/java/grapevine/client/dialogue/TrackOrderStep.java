@@ -3,7 +3,6 @@ package grapevine.client.dialogue;
 import grapevine.api.Subscription;
 import grapevine.client.demo.DemoCrew;
 import grapevine.client.json.Order;
-import grapevine.client.json.TextSanitizer;
 import grapevine.client.request.Requests;
 import grapevine.client.text.OrderText;
 import grapevine.client.text.Screen;
@@ -21,7 +20,7 @@ record TrackOrderStep(DialogueContext conversation, DemoCrew crew) {
   private static final String HELP =
       "Status changes appear here automatically. Press Enter to stop following the"
           + " order; this does not cancel it, and you can order something else. To cancel"
-          + " the order, use grapevine cancel.";
+          + " the order:";
 
   private static final int EVENTS_AHEAD_MAX = 100;
   private static final Duration LOOK = Duration.ofMillis(100);
@@ -44,10 +43,11 @@ record TrackOrderStep(DialogueContext conversation, DemoCrew crew) {
       }
       screen.paragraph("Following your order live. Press Enter to stop, or type ? for help.");
       boolean quits = follow(orderId, play);
-      screen.paragraph("To see it again: grapevine show " + TextSanitizer.clean(orderId));
-      return conversation.prompt().isPerson() && !quits
-          ? DialogueStep.POSTCODE
-          : DialogueStep.LEAVE;
+      if (quits || !conversation.prompt().isPerson()) {
+        return conversation.leave();
+      }
+      conversation.adviseOn(conversation.draft().placed);
+      return DialogueStep.POSTCODE;
     }
   }
 
@@ -82,7 +82,7 @@ record TrackOrderStep(DialogueContext conversation, DemoCrew crew) {
         conversation.screen().line("Live updates have stopped.");
         return false;
       } else if (!shown.isEmpty()) {
-        play.goOn(conversation.draft().placed);
+        play.advanceIfDue(conversation.draft().placed);
       }
       boolean mayStop = !shown.isEmpty() || System.nanoTime() > patienceEnds;
       LineSource.PendingInput typed =
@@ -90,7 +90,7 @@ record TrackOrderStep(DialogueContext conversation, DemoCrew crew) {
               ? conversation.prompt().typedWithin(Duration.ZERO)
               : LineSource.PendingInput.NOTHING;
       if (typed == LineSource.PendingInput.HELP) {
-        conversation.say(HELP);
+        conversation.advise(HELP, "grapevine cancel " + conversation.draft().placed.id());
       } else if (typed != LineSource.PendingInput.NOTHING) {
         return typed == LineSource.PendingInput.QUIT;
       }

@@ -37,6 +37,7 @@ public final class LineEditor implements LineSource {
 
   private final Terminal terminal;
   private final LineReader reader;
+  private volatile boolean isExiting;
   private Question open = Question.personal("", "");
 
   LineEditor(Terminal terminal, Optional<Path> history) {
@@ -72,12 +73,18 @@ public final class LineEditor implements LineSource {
               .dumb(true)
               .graphemeCluster(false)
               .build();
+      LineEditor editor = new LineEditor(terminal, history(environment));
       // By default, JLine resets Ctrl-C after each line, and then no shutdown hook runs.
-      terminal.handle(Terminal.Signal.INT, signal -> System.exit(ExitCode.INTERRUPTED.number()));
-      return new LineEditor(terminal, history(environment));
+      terminal.handle(Terminal.Signal.INT, signal -> editor.exit());
+      return editor;
     } catch (IOException e) {
       throw new IllegalStateException("this terminal cannot be read", e);
     }
+  }
+
+  private void exit() {
+    isExiting = true;
+    System.exit(ExitCode.INTERRUPTED.number());
   }
 
   /** The history file; empty if it cannot be created. Everything else works without it. */
@@ -151,6 +158,13 @@ public final class LineEditor implements LineSource {
 
   @Override
   public PendingInput typedWithin(Duration duration) {
+    PendingInput typed = readWithin(duration);
+    // After Ctrl-C, JLine closes the terminal while other shutdown hooks still run. That must not
+    // count as an answer, or the command would go on below its last words.
+    return isExiting ? PendingInput.NOTHING : typed;
+  }
+
+  private PendingInput readWithin(Duration duration) {
     try {
       int first = terminal.reader().read(Math.max(1, duration.toMillis()));
       if (first == NonBlockingReader.READ_EXPIRED) {
@@ -163,7 +177,7 @@ public final class LineEditor implements LineSource {
         c = terminal.reader().read(REST_OF_LINE_MILLIS);
       }
       return PendingInput.of(line.toString());
-    } catch (IOException e) {
+    } catch (IOException | IllegalStateException e) {
       return PendingInput.ANYTHING; // a lost terminal is the end of input
     }
   }

@@ -116,7 +116,10 @@ class ControlCTest {
       interrupt(terminal, "Enter to try again >", UNKNOWN);
       order(terminal, UNPAID);
       terminal.answer("https://pay.example/1", "");
-      interrupt(terminal, "Enter to wait >", PLACED + " It expires unless it is paid.");
+      interrupt(
+          terminal,
+          "Enter to wait >",
+          PLACED + " It expires unless it is paid. To pay: grapevine pay o-77" + options());
       order(terminal, ORDER);
       interrupt(terminal, OFFER, PLACED + " To see it again");
       order(terminal, ORDER);
@@ -128,7 +131,9 @@ class ControlCTest {
       terminal.answer(OFFER, "no");
       terminal.awaitPrompt("KD 471: PLACED");
       terminal.press("C-c");
-      terminal.awaitText(PLACED + " To see it again: grapevine show o-77 ended with 130 sane");
+      terminal.awaitText("ended with 130 sane");
+      assertThat(words(terminal))
+          .contains(PLACED + " To see it again: grapevine show o-77" + options());
       assertThat(terminal.transcript())
           .as("a new question needs a Ctrl-C in this test")
           .contains(placesThatAsk());
@@ -141,9 +146,41 @@ class ControlCTest {
       order(terminal, "");
       await().until(() -> !key.isEmpty());
       terminal.press("C-c");
-      terminal.awaitText("--key: " + key + " ended with 130 sane");
-      assertThat(terminal.screen()).contains(UNKNOWN).doesNotContain("Nothing was");
+      terminal.awaitText("ended with 130 sane");
+      assertThat(words(terminal))
+          .contains(UNKNOWN, "grapevine orders" + options(), "--key " + key + options())
+          .doesNotContain("Nothing was");
     }
+  }
+
+  @Test
+  void control_d_after_an_order_gives_the_same_account() throws Exception {
+    try (Tmux terminal = client(RepeatedClient.class)) {
+      order(terminal, ORDER);
+      terminal.awaitPrompt(OFFER);
+      terminal.press("C-d");
+      terminal.awaitText("run 1 ended with 0");
+      assertThat(words(terminal)).contains("You have placed order KD 471. To see it again");
+      terminal.answer("again >", "");
+
+      order(terminal, ORDER);
+      terminal.answer(OFFER, "no");
+      terminal.answer("KD 471: PLACED", "");
+      terminal.awaitPrompt("Postcode >");
+      terminal.press("C-d");
+      terminal.awaitText("run 2 ended with 0");
+      assertThat(words(terminal)).contains("order KD 471. Nothing else was ordered.");
+    }
+  }
+
+  /** What an advised command needs, to act as this client's guest. */
+  private String options() {
+    return " --front-end " + server.url("/") + " --session " + folder.resolve("session.json");
+  }
+
+  /** The screen without its line breaks, and without the backslashes that continue a command. */
+  private static String words(Tmux terminal) throws IOException {
+    return terminal.screen().replaceAll("[\\s\\\\]+", " ");
   }
 
   /** Each call in the dialogue that asks a question, as in "asked at (BillStep.java:12)". */
@@ -175,7 +212,7 @@ class ControlCTest {
     terminal.awaitPrompt(question);
     terminal.press("C-c");
     terminal.awaitText("run " + ++runs + " ended with 130");
-    String screen = terminal.screen().replaceAll("\\s+", " ");
+    String screen = words(terminal);
     assertThat(screen.substring(screen.lastIndexOf("asked at"))).as(question).contains(expected);
     terminal.answer("again >", "");
   }

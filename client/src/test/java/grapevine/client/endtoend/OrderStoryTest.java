@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.api.ConnectionSettings;
+import grapevine.api.Request;
 import grapevine.client.ClientMain;
 import grapevine.client.demo.DemoCrew;
 import grapevine.client.demo.DemoFailed;
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -27,6 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
 @NullMarked
 @Tag("slow")
 class OrderStoryTest {
+  private static final String CREDENTIAL = RunningCluster.KEY.linkCredential();
+  private static final String BURGERS = "dh1-3le-burger";
+
   @TempDir static Path folder;
 
   @RegisterExtension
@@ -53,6 +58,8 @@ class OrderStoryTest {
       terminal.awaitText("You have placed order " + number + ". Nothing else was ordered.");
       terminal.awaitText("ended with 0 sane");
 
+      assertThatTheCrewHasLeft();
+
       String all = terminal.transcript();
       assertThat(all)
           .containsSubsequence(
@@ -69,19 +76,67 @@ class OrderStoryTest {
   }
 
   @Test
-  void the_crew_takes_no_restaurant_from_its_owner_but_returns_to_its_own() {
-    String credential = RunningCluster.KEY.linkCredential();
+  void the_crew_takes_no_restaurant_from_its_owner() {
     Customer.loggedIn("Olga", "RESTAURANT", fe1, folder)
         .through(fe1)
-        .own("dh1-3le-mexican", "Olga", "own", credential);
+        .own("dh1-3le-mexican", "Olga", "own", CREDENTIAL);
     cluster.awaitConvergence(); // The crew has no token.
-    DemoCrew crew = new DemoCrew(this::connect, Optional.of(credential));
+    DemoCrew crew = new DemoCrew(this::connect, Optional.of(CREDENTIAL));
 
     assertThatThrownBy(() -> crew.start("dh1-3le-mexican"))
         .isInstanceOf(DemoFailed.class)
         .hasMessageContaining("Olga runs this restaurant");
-    crew.start("dh1-3le-burger").close();
-    crew.start("dh1-3le-burger").close();
+  }
+
+  @Test
+  void the_crew_gives_nothing_to_an_account_that_has_taken_its_name() {
+    new Customer(folder.resolve("squatter.json"))
+        .through(fe1)
+        .create("Demo cook", Customer.PASSWORD, "RESTAURANT", "squat", CREDENTIAL);
+    cluster.awaitConvergence();
+
+    DemoCrew.Shift shift = new DemoCrew(this::connect, Optional.of(CREDENTIAL)).start(BURGERS);
+    assertThat(owner()).startsWith("Demo cook ");
+    shift.close();
+    assertThatTheCrewHasLeft();
+  }
+
+  @Test
+  void control_c_while_the_crew_works_leaves_no_account_and_no_owner() throws Exception {
+    cluster.setTimeOfDay(Instant.now());
+    try (Tmux terminal = tracedClient(folder.resolve("impatient.json"))) {
+      findBurgers(terminal);
+      checkOut(terminal);
+      terminal.answer("courier? [yes] >", "");
+      terminal.awaitText(": ACCEPTED");
+      terminal.press("C-c");
+      terminal.awaitText("ended with 130 sane");
+      assertThat(terminal.transcript())
+          .contains("Interrupted. You have placed order")
+          .doesNotContain("grapevine failed", "stopped playing", "could not be deleted");
+    }
+    assertThatTheCrewHasLeft();
+  }
+
+  private void assertThatTheCrewHasLeft() {
+    assertThat(owner()).isEmpty();
+    assertThat(listed(Request.get("/v1/accounts")))
+        .filteredOn(account -> account.name().matches("Demo (cook .*|courier.*)"))
+        .allMatch(Item::deleted);
+  }
+
+  private String owner() {
+    return listed(Request.get("/v1/office/restaurants").withParameter("q", BURGERS)).get(0).owner();
+  }
+
+  /** An account or a restaurant. */
+  private record Item(String name, boolean deleted, String owner) {}
+
+  private List<Item> listed(Request list) {
+    cluster.awaitConvergence();
+    try (Connection operator = connect()) {
+      return operator.send(list.withCredential(CREDENTIAL)).asPageOf(Item.class).items();
+    }
   }
 
   private static void findBurgers(Tmux terminal) throws IOException {

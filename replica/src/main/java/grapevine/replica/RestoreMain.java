@@ -2,6 +2,7 @@ package grapevine.replica;
 
 import grapevine.common.Json;
 import grapevine.common.ServerCommand;
+import grapevine.common.ShellWord;
 import grapevine.common.security.ClusterKey;
 import grapevine.database.ClusterRestore;
 import grapevine.database.DamagedRecordException;
@@ -303,11 +304,11 @@ final class RestoreMain extends ServerCommand {
       if (!shown.isDemo()) {
         say(
             "Open the shop with https: grapevine serve HOST-NAME --data "
-                + quoted(data)
+                + ShellWord.of(data)
                 + " --install");
         say("Or run it on this machine only, with the next command.");
       }
-      say("Start it: ./launch.sh --detach --data " + quoted(data) + optionsOfTheOldCluster());
+      say("Start it: ./launch.sh --detach --data " + ShellWord.of(data) + optionsOfTheOldCluster());
     } else {
       // launch.sh would start a cluster without the members on other machines.
       members.forEach(member -> say("Start " + member + ": " + startOf(member)));
@@ -329,17 +330,17 @@ final class RestoreMain extends ServerCommand {
   private String resetFactorCommand(String name) {
     String inPath = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
     return "./grapevine api DELETE "
-        + quoted("/v1/accounts/" + inPath + "/second-factor")
+        + ShellWord.of("/v1/accounts/" + inPath + "/second-factor")
         + " --cluster-key "
-        + quoted(data.resolve(KEY_FILE));
+        + ShellWord.of(data.resolve(KEY_FILE));
   }
 
   /** It works for a shop of {@code serve}, and for any other cluster. */
   private String linkCommand(String body) {
     return "./grapevine api POST /v1/links "
-        + quoted(body)
+        + ShellWord.of(body)
         + " --cluster-key "
-        + quoted(data.resolve(KEY_FILE));
+        + ShellWord.of(data.resolve(KEY_FILE));
   }
 
   private void reportErasures(ClusterRestore cluster, ErasureListFinder erasures) {
@@ -368,9 +369,9 @@ final class RestoreMain extends ServerCommand {
     return "./grapevine replica --name "
         + member
         + " --listen HOST:PORT --data "
-        + quoted(data.resolve(member))
+        + ShellWord.of(data.resolve(member))
         + " --peers NAME=HOST:PORT,... --cluster-key "
-        + quoted(data.resolve(KEY_FILE));
+        + ShellWord.of(data.resolve(KEY_FILE));
   }
 
   /**
@@ -382,7 +383,8 @@ final class RestoreMain extends ServerCommand {
     LauncherSettings old = oldSettings();
     for (String name : PROCESS_OPTIONS) {
       old.get(name)
-          .ifPresent(value -> options.append(" --" + name.replace('_', '-') + " " + quoted(value)));
+          .ifPresent(
+              value -> options.append(" --" + name.replace('_', '-') + " " + ShellWord.of(value)));
     }
     return options.toString();
   }
@@ -403,11 +405,6 @@ final class RestoreMain extends ServerCommand {
   }
 
   /** The path as a shell reads it. */
-  private static String quoted(Object path) {
-    String text = path.toString();
-    return text.matches("[\\w./:@%+=,-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
-  }
-
   /**
    * Refuses a directory that has data already. Otherwise, two clusters could claim to be the same
    * one.

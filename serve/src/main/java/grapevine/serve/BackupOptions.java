@@ -34,13 +34,13 @@ final class BackupOptions {
       names = "--old-backups-deleted",
       paramLabel = "WHERE",
       description = "confirm that you have deleted the backups at a former destination")
-  private @Nullable String emptied;
+  private @Nullable String deletedDestination;
 
   static final Set<String> NAMES =
       Set.of("--backup-to", "--save-kit", "--old-backups-deleted", "--data");
 
   boolean isAnyGiven() {
-    return destination != null || kit != null || emptied != null;
+    return destination != null || kit != null || deletedDestination != null;
   }
 
   /**
@@ -57,7 +57,7 @@ final class BackupOptions {
       if (destination != null) {
         choose(api, dataOption);
       }
-      if (emptied != null) {
+      if (deletedDestination != null) {
         confirmDeleted(api);
       }
       if (kit != null) {
@@ -106,11 +106,12 @@ final class BackupOptions {
   }
 
   private void confirmDeleted(LocalApi api) throws IOException {
-    OfficeCall.BackupEdit where = new OfficeCall.BackupEdit(emptied, null, null, null, null);
+    OfficeCall.BackupEdit where =
+        new OfficeCall.BackupEdit(deletedDestination, null, null, null, null);
     api.office(
         new OfficeCall(OfficeCall.Kind.OLD_BACKUPS_DELETED, null, where, null, null),
         OfficeService.Backups.class);
-    System.out.println("The shop no longer lists the backups at " + emptied + ".");
+    System.out.println("The shop no longer lists the backups at " + deletedDestination + ".");
   }
 
   private String sshHint(LocalApi api) throws IOException {

@@ -156,7 +156,9 @@ final class KitRestoreCommand extends ShopCommand {
     ShopDirectory directory = directory();
     requireEmpty(directory);
     ShopDirectory replaced = isCopy ? null : source.localShop();
-    requireStopped(replaced);
+    if (replaced != null) {
+      LocalRestoreSource.requireStopped(replaced);
+    }
     String install = !isCopy && SystemdService.needsInstall() ? " --install" : "";
     String start = Programs.grapevine() + " serve" + install + dataOption();
     Consumer<String> progress = System.out::println;
@@ -171,11 +173,12 @@ final class KitRestoreCommand extends ShopCommand {
       if (isCopy) {
         return keepAsCopy(shop, start);
       }
-      if (replaced != null) {
-        keepStopped(replaced);
-      }
       Standing standing =
-          restore.hasFallenBack() ? new Standing(Standing.Kind.UNCONFIRMED, 0) : Standing.REAL;
+          new Standing(
+              restore.hasFallenBack() ? Standing.Kind.UNCONFIRMED : Standing.Kind.REAL,
+              0,
+              replaced == null ? null : replaced.path().toString(),
+              null);
       standing.saveIn(directory.path());
       directory.save(shop.settings());
       RestoreReport.printData(shop, true);
@@ -200,6 +203,7 @@ final class KitRestoreCommand extends ShopCommand {
         replaceOldShop(restore, shop);
         printDnsStep(shop);
       } else {
+        LocalRestoreSource.replaceBy(directory);
         System.out.printf(
             "Never start the old shop again. If it had other machines, erase them. Delete %s once this one works, because erasures do not reach it.%n",
             localShop);
@@ -239,31 +243,6 @@ final class KitRestoreCommand extends ShopCommand {
           "WARNING: That has failed. "
               + e.reason()
               + " Keep the old server switched off until this one has made a backup.");
-    }
-  }
-
-  private static void requireStopped(@Nullable ShopDirectory old) throws IOException {
-    // The check opens the lock for writing, and nothing runs in a directory that is read-only.
-    if (old != null && Files.isWritable(old.path()) && old.isInUse()) {
-      throw new ServeFailure(
-          "The shop in %s is still running. Stop it on all its machines first, or restore with --copy."
-              .formatted(old));
-    }
-  }
-
-  /** No destination can tell the old shop of this restore, so its directory has to. */
-  private static void keepStopped(ShopDirectory old) throws IOException {
-    requireStopped(old);
-    try {
-      Standing standing = Standing.of(old.path());
-      if (standing.kind() == Standing.Kind.REAL) {
-        new Standing(Standing.Kind.REPLACED_LOCALLY, standing.generation()).saveIn(old.path());
-      }
-    } catch (IOException e) {
-      // A full or read-only disk must not keep the restored shop closed.
-      System.out.printf(
-          "WARNING: %s cannot be marked as replaced, so nothing stops it from starting again: %s%n",
-          old, e);
     }
   }
 

@@ -203,7 +203,7 @@ final class OfficeService {
 
   private Backups confirmDeleted(OfficeCall.BackupEdit edit, Language language) throws IOException {
     String destination = Objects.requireNonNullElse(edit.destination(), "");
-    if (!backups.remainingElsewhere().contains(destination)) {
+    if (!backups.formerDestinationsWithBackups().contains(destination)) {
       throw new IOException(
           "The shop lists no old backups there. Copy the command from 'grapevine doctor'.");
     }

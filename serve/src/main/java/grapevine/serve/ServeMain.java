@@ -149,7 +149,7 @@ public final class ServeMain extends ShopCommand {
             directory,
             checked(() -> Optional.ofNullable(name).map(StoredOptions::site)).orElse(null),
             checked(() -> StoredOptions.given(spec)));
-    standing.takeOverIfAsked(directory);
+    standing.prepareStart(directory);
     int exitCode = 0;
     if (obstacle().isEmpty()) {
       boolean isService = isInstall || (data == null && SystemdService.isExpected());

@@ -1,6 +1,7 @@
 package grapevine.serve;
 
 import grapevine.common.ServerCommand;
+import grapevine.common.ShellWord;
 import grapevine.common.machine.MachineSettings;
 import grapevine.replica.process.ExitCode;
 import grapevine.serve.StandingOptions.Obstacle;
@@ -86,7 +87,7 @@ abstract class ShopCommand extends ServerCommand {
   /** What other commands need to find the directory; empty for the usual one. */
   final String dataOption() {
     boolean isUsual = data == null || data.equals(SystemdService.USUAL_DIRECTORY);
-    return isUsual ? "" : " --data " + data;
+    return isUsual ? "" : " --data " + ShellWord.of(data);
   }
 
   /** Why the shop must not run, if it must not. */

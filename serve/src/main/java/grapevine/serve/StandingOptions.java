@@ -1,6 +1,7 @@
 package grapevine.serve;
 
 import grapevine.common.Json;
+import grapevine.common.ShellWord;
 import grapevine.common.machine.MachineSettings;
 import grapevine.common.region.Translator;
 import grapevine.ordering.orders.DeliverTo;
@@ -55,14 +56,11 @@ final class StandingOptions {
         case REPLACED ->
             Optional.of(
                 new Obstacle(
-                    "A restore on another machine has replaced this server, so it stays stopped. It calls nobody, and makes no backups. List the orders that only it has with 'grapevine serve --lost-orders%s', and then erase it. If this server should be the shop after all, run 'grapevine serve --take-over%1$s', which loses all changes on the other one, also its erasures."
-                        .formatted(dataOption),
-                    ExitCode.RETIRED));
-        case REPLACED_LOCALLY ->
-            Optional.of(
-                new Obstacle(
-                    "A restore from its local backups has replaced this directory, so it stays stopped. Delete it once the restored shop works. If the restore was a mistake, stop the restored shop, delete its directory, and run 'grapevine serve --take-over%s'."
-                        .formatted(dataOption),
+                    standing.replacedBy() == null
+                        ? "A restore on another machine has replaced this server, so it stays stopped. It calls nobody, and makes no backups. List the orders that only it has with 'grapevine serve --lost-orders%s', and then erase it. If this server should be the shop after all, run 'grapevine serve --take-over%1$s', which loses all changes on the other one, also its erasures."
+                            .formatted(dataOption)
+                        : "A restore from its local backups into %s has replaced this directory, so it stays stopped. Delete it once the restored shop works. If the restore was a mistake, stop the restored shop, delete its directory, and run 'grapevine serve --take-over%s'."
+                            .formatted(standing.replacedBy(), dataOption),
                     ExitCode.RETIRED));
         case BEHIND ->
             Optional.of(
@@ -74,7 +72,7 @@ final class StandingOptions {
                       * To get them back: mv %s %2$s.old && grapevine restore --kit kit.txt --data %2$s
                       * To keep this data, and lose all newer changes, also erasures: grapevine serve --take-over%1$s\
                     """
-                        .formatted(dataOption, data),
+                        .formatted(dataOption, ShellWord.of(data)),
                     ExitCode.RETIRED));
         case REVOKED ->
             Optional.of(
@@ -86,7 +84,7 @@ final class StandingOptions {
                       * To restore the shop: mv %s %2$s.old && grapevine restore --kit kit.txt --data %2$s
                       It cannot take over, because that would make the revoked kit valid again.\
                     """
-                        .formatted(dataOption, data),
+                        .formatted(dataOption, ShellWord.of(data)),
                     ExitCode.RETIRED));
         case UNCONFIRMED ->
             Optional.of(
@@ -98,12 +96,15 @@ final class StandingOptions {
     }
   }
 
-  /** Call this before a start. */
-  void takeOverIfAsked(ShopDirectory directory) throws IOException {
+  /** Takes over if asked to, and completes a local restore that has waited for this start. */
+  void prepareStart(ShopDirectory directory) throws IOException {
     Standing standing = Standing.of(directory.path());
     if (isTakeOver && standing.kind() == Standing.Kind.COPY) {
       throw new ServeFailure(
           "This is a copy, which cannot become the real shop. Restore again without --copy.");
+    }
+    if (isTakeOver || standing.kind() == Standing.Kind.REAL) {
+      LocalRestoreSource.replaceBy(directory);
     }
     if (isTakeOver
         && standing.kind() != Standing.Kind.REAL

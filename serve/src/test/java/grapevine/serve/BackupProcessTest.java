@@ -125,7 +125,8 @@ class BackupProcessTest {
     shop.chooseFolder();
     shop.run(0, "--data shop --backup-to " + folder.resolve("elsewhere"));
     shop.drill();
-    assertThat(shop.problems()).contains("OLD_BACKUPS_REMAIN", "--old-backups-deleted " + former);
+    assertThat(shop.problems())
+        .contains("OLD_BACKUPS_REMAIN", "--old-backups-deleted " + former + " --data ");
 
     shop.run(0, "--data shop --save-kit kit.txt");
     first.kill();
@@ -148,7 +149,24 @@ class BackupProcessTest {
 
     shop.run(0, "restore --local shop --data new");
     assertThat(shop.run(8, "--data shop")).contains("A restore from its local backups");
+    // The previous release knows no other kind for this, and ignores unknown fields.
+    assertThat(folder.resolve("shop/standing.json")).content().contains("\"kind\":\"REPLACED\"");
     shop.start("shop", "--take-over");
+  }
+
+  @Test
+  void a_local_restore_that_has_fallen_back_replaces_its_source_only_when_it_is_accepted()
+      throws Exception {
+    stopCleanly(first);
+    Path damaged = folder.resolve("shop/backup/local/snapshots").resolve("0".repeat(64));
+    Files.writeString(damaged, "not a snapshot");
+    shop.run(3, "restore --local shop --data new");
+
+    Running old = shop.start("shop");
+    assertThat(shop.run(1, "--data new --take-over")).contains("is still running");
+    old.kill();
+    shop.start("new", "--take-over").kill();
+    assertThat(shop.run(8, "--data shop")).contains("A restore from its local backups");
   }
 
   @Test

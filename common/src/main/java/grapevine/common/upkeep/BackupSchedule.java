@@ -47,7 +47,10 @@ public final class BackupSchedule {
   private long savedSequence = -1;
   private long wantedErasureTurn;
   private @Nullable String newestRemoval;
-  private long earlyPausesEndNanos = Long.MIN_VALUE;
+
+  /** When {@link #EARLY_AT_ONCE} early backups are allowed again. Each one moves this later. */
+  private long earlyAllowanceFullAtNanos = Long.MIN_VALUE;
+
   private boolean isOff;
   private boolean isDrillWanted;
   private boolean isMoveWanted;
@@ -99,7 +102,7 @@ public final class BackupSchedule {
   /**
    * R30: a backup is due early unless the last one has this removal of access.
    *
-   * @param newest as a label names it; null if there is none, or its block was lifted
+   * @param newest as a label names it; null if there is none that a person has asked for
    */
   public synchronized void sawRemoval(@Nullable String newest) {
     newestRemoval = newest;
@@ -139,7 +142,7 @@ public final class BackupSchedule {
     if (isUrgent || (hasWaited && (isNightly || sequence != savedSequence))) {
       return isDrillWanted || backupRetry.isDue(now.nanos()) ? begin(isDrillDue, now) : Task.NONE;
     }
-    if (isRemovalUnsaved() && takeEarlyTurn(now)) {
+    if (isRemovalUnsaved() && tryCountEarlyBackup(now)) {
       return begin(/* withDrill= */ false, now);
     }
     if (hasWaited) {
@@ -271,14 +274,15 @@ public final class BackupSchedule {
         && (label == null || !label.newestChanges().contains(newestRemoval));
   }
 
-  private boolean takeEarlyTurn(Now now) {
+  /** Counts one early backup against the rate limit. False if the limit allows none now. */
+  private boolean tryCountEarlyBackup(Now now) {
     long pauseNanos =
         Duration.ofSeconds(state.last().intervalSeconds()).toNanos() / EARLY_PER_INTERVAL;
-    long endNanos = Math.max(earlyPausesEndNanos, now.nanos()) + pauseNanos;
-    if (endNanos - now.nanos() > EARLY_AT_ONCE * pauseNanos) {
+    long fullAtNanos = Math.max(earlyAllowanceFullAtNanos, now.nanos()) + pauseNanos;
+    if (fullAtNanos - now.nanos() > EARLY_AT_ONCE * pauseNanos) {
       return false;
     }
-    earlyPausesEndNanos = endNanos;
+    earlyAllowanceFullAtNanos = fullAtNanos;
     return true;
   }
 

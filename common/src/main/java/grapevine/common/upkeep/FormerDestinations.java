@@ -20,8 +20,9 @@ public record FormerDestinations(List<Entry> entries) {
   public static final FormerDestinations NONE = new FormerDestinations(List.of());
 
   /**
-   * @param lastBackupMillis a confirmation counts for the backups up to this time. So a machine
-   *     that learns late of the change does not undo it, but a later use of the destination does
+   * @param lastBackupMillis the time of the last backup there. In a merge, the entry with the later
+   *     time wins, and at equal times the deleted one. So the operator's confirmation survives an
+   *     outdated report from another machine, but a destination with newer backups is listed again
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Entry(String destination, long lastBackupMillis, boolean deleted) {}

@@ -40,16 +40,17 @@ record MailComposer(
    *
    * @param email null if the restaurant has stated none
    */
-  record RestaurantAddress(String email, boolean isOperators) {
+  record RestaurantContact(String email, boolean isOwnedByOperator) {
     String replyTo() {
-      return isOperators ? email : null;
+      return isOwnedByOperator ? email : null;
     }
   }
 
   /**
    * @param changes as in {@link OrderChangeText}
    * @param quotes whether the mail may have the restaurant's own words: its name, its phone, its
-   *     dishes and its reason. Without them, nobody else can choose any text
+   *     dishes and its reason. If false, the mail has no text that a restaurant has written, so an
+   *     owner cannot use it to send advertisements to strangers
    */
   Mail ofOrder(
       Notification notification,
@@ -57,7 +58,7 @@ record MailComposer(
       OrderStatusText news,
       List<String> changes,
       boolean quotes,
-      RestaurantAddress address) {
+      RestaurantContact contact) {
     NotificationType notificationType = notification.occasion();
     String name = quotes ? TextCleaner.plain(news.restaurantName()) : host(settings);
     Map<String, String> order = Map.of("number", news.receipt().number(), "restaurant", name);
@@ -88,7 +89,7 @@ record MailComposer(
       String phone = TextCleaner.plain(news.phone());
       parts.add(translator.text("Call the restaurant: {{phone}}", Map.of("phone", phone)));
     }
-    whereToWrite(address, quotes).ifPresent(parts::add);
+    whereToWrite(contact, quotes).ifPresent(parts::add);
     if (notificationType == NotificationType.PLACED
         || notificationType == NotificationType.CHANGED
         || notificationType == NotificationType.SHORTENED) {
@@ -106,11 +107,11 @@ record MailComposer(
         name,
         TestOrders.label(now, subject(notificationType, order), translator),
         parts,
-        address.replyTo());
+        contact.replyTo());
   }
 
   /** It has no link, because the order has no receipt to show. */
-  Mail ofUnpaid(Order unpaid, boolean quotes, RestaurantAddress address) {
+  Mail ofUnpaid(Order unpaid, boolean quotes, RestaurantContact contact) {
     String name = quotes ? TextCleaner.plain(unpaid.restaurantName()) : host(settings);
     Map<String, String> order = Map.of("number", OrderNumber.of(unpaid.id()), "restaurant", name);
     List<String> parts = new ArrayList<>();
@@ -118,7 +119,7 @@ record MailComposer(
         translator.text(
             "Your order {{number}} at {{restaurant}} was not paid in time, so it was not placed, and the food will not come. You are welcome to order again.",
             order));
-    whereToWrite(address, quotes).ifPresent(parts::add);
+    whereToWrite(contact, quotes).ifPresent(parts::add);
     return stoppable(
         name,
         TestOrders.label(
@@ -126,7 +127,7 @@ record MailComposer(
             translator.text("Your order {{number}} was not paid in time", order),
             translator),
         parts,
-        address.replyTo());
+        contact.replyTo());
   }
 
   /** For the owner of a restaurant whose kitchen is absent. */
@@ -273,9 +274,9 @@ record MailComposer(
     };
   }
 
-  private Optional<String> whereToWrite(RestaurantAddress address, boolean quotes) {
-    return Optional.ofNullable(address.email())
-        .filter(any -> quotes && address.replyTo() == null)
+  private Optional<String> whereToWrite(RestaurantContact contact, boolean quotes) {
+    return Optional.ofNullable(contact.email())
+        .filter(any -> quotes && contact.replyTo() == null)
         .map(
             email -> translator.text("Write to the restaurant: {{email}}", Map.of("email", email)));
   }

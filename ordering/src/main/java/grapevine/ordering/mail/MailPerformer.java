@@ -172,7 +172,7 @@ public record MailPerformer(MailSender sender, MailTokensAndHashes keys, boolean
       // The rate limit for unconfirmed addresses needs a majority, and the alert about an absent
       // kitchen must go without one.
       Order order = due.get().order();
-      if (!isConfirmed && !reader.isOperators(order.restaurantId())) {
+      if (!isConfirmed && !reader.isOwnedByOperator(order.restaurantId())) {
         return Draft.dropped("Not sent: the owner has not confirmed their address.");
       }
       Translator translator = new Translator(facts.region(), Language.of(facts.region()));
@@ -188,21 +188,21 @@ public record MailPerformer(MailSender sender, MailTokensAndHashes keys, boolean
     }
     Translator translator = Translator.of(facts.region(), due.get().language());
     Order order = due.get().order();
-    boolean isOperators = reader.isOperators(order.restaurantId());
-    boolean quotes = isConfirmed || isOperators;
+    boolean isOwnedByOperator = reader.isOwnedByOperator(order.restaurantId());
+    boolean quotes = isConfirmed || isOwnedByOperator;
     MailComposer writer = new MailComposer(action, facts.settings(), recipient, keys, translator);
-    MailComposer.RestaurantAddress address =
-        new MailComposer.RestaurantAddress(
+    MailComposer.RestaurantContact contact =
+        new MailComposer.RestaurantContact(
             reader.profile(order.restaurantId()).map(RestaurantProfile::email).orElse(null),
-            isOperators);
+            isOwnedByOperator);
     if (notification.occasion() == NotificationType.UNPAID) {
-      return new Draft(null, writer.ofUnpaid(order, quotes, address), to);
+      return new Draft(null, writer.ofUnpaid(order, quotes, contact), to);
     }
     OrderStatusText news = reader.news(notification.orderId(), translator).orElseThrow();
     List<String> changes =
         new OrderChangeText(order, due.get().account(), translator, quotes, isConfirmed)
             .of(notification);
-    return new Draft(null, writer.ofOrder(notification, order, news, changes, quotes, address), to);
+    return new Draft(null, writer.ofOrder(notification, order, news, changes, quotes, contact), to);
   }
 
   /** Empty if the limits have let this task through. */

@@ -123,13 +123,13 @@ public record MailReader(FactReader facts, ReceiptReader receipts) {
         new ShopReader(facts, receipts.kitchens(), new RestaurantsWithProfile())
             .only()
             .map(RestaurantReader.ConfiguredRestaurant::restaurant);
-    return only.isPresent() && (isConfirmed || isOperators(only.get().id()))
+    return only.isPresent() && (isConfirmed || isOwnedByOperator(only.get().id()))
         ? TextCleaner.plain(only.get().name())
         : MailComposer.host(facts.settings());
   }
 
   /** Any other owner could name a restaurant or a dish after an advertisement, and order it. */
-  boolean isOperators(String restaurantId) throws CommittedState.Outdated {
+  boolean isOwnedByOperator(String restaurantId) throws CommittedState.Outdated {
     Optional<String> owner = facts.ownerOf(restaurantId);
     return owner.isPresent()
         && facts

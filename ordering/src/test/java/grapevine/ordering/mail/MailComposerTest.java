@@ -181,7 +181,7 @@ class MailComposerTest {
             news,
             List.of(),
             quotes,
-            new MailComposer.RestaurantAddress(null, false));
+            new MailComposer.RestaurantContact(null, false));
   }
 
   private static MailComposer composer(Translator translator) {

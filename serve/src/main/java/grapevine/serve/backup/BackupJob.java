@@ -113,8 +113,7 @@ public final class BackupJob implements PurgeJob.Backups {
     return formerDestinations;
   }
 
-  /** The former destinations that still have backups. */
-  public List<String> remainingElsewhere() {
+  public List<String> formerDestinationsWithBackups() {
     return formerDestinations.get().remaining(schedule.state().destination());
   }
 

@@ -68,7 +68,7 @@ final class ShopData {
   /** As in {@link Backup.Author}. */
   static List<String> newestChanges(CommittedState state) throws CommittedState.Outdated {
     List<String> changes = new ArrayList<>(newestOrders(state));
-    changes.addAll(NewestRemovals.ofPeople(state));
+    changes.addAll(NewestRemovals.ofRequestedErasures(state));
     NewestRemovals.ofAccess(state).ifPresent(changes::add);
     return changes;
   }

@@ -1,5 +1,6 @@
 package grapevine.serve.problems;
 
+import grapevine.common.ShellWord;
 import grapevine.common.region.Phrase;
 import grapevine.common.upkeep.BackupSchedule;
 import grapevine.common.upkeep.BackupState;
@@ -34,7 +35,9 @@ final class BackupProblems {
               .then(
                   Phrase.of(
                       "Until then, this command lists the local backups: {{command}}",
-                      Map.of("command", "grapevine restore --local " + data + " --list")));
+                      Map.of(
+                          "command",
+                          "grapevine restore --local " + ShellWord.of(data) + " --list")));
       return List.of(
           Problem.Code.NO_BACKUP
               .serious(Phrase.of(message), advice)
@@ -76,7 +79,10 @@ final class BackupProblems {
     return found;
   }
 
-  static Problem ofFormerDestination(String destination) {
+  static Problem ofFormerDestination(String destination, Path data) {
+    String command =
+        "grapevine serve --old-backups-deleted %s --data %s"
+            .formatted(ShellWord.of(destination), ShellWord.of(data));
     return Problem.Code.OLD_BACKUPS_REMAIN
         .serious(
             Phrase.of(
@@ -84,7 +90,7 @@ final class BackupProblems {
                 Map.of("destination", destination)),
             Phrase.of(
                 "Delete them when you no longer need them, and then confirm that on the server: {{command}}",
-                Map.of("command", "grapevine serve --old-backups-deleted " + destination)))
+                Map.of("command", command)))
         .asWarning()
         .about(destination);
   }

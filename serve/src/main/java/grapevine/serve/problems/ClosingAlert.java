@@ -1,5 +1,6 @@
 package grapevine.serve.problems;
 
+import grapevine.common.ShellWord;
 import grapevine.common.region.Translator;
 import grapevine.replica.RunningReplica;
 import java.net.URI;
@@ -38,7 +39,7 @@ public final class ClosingAlert {
         Map.of(
             "host", String.valueOf(URI.create(host.settings().publicUrl()).getHost()),
             "machine", host.settings().label(),
-            "command", "grapevine doctor --data " + host.data().toAbsolutePath());
+            "command", "grapevine doctor --data " + ShellWord.of(host.data().toAbsolutePath()));
     String title = translator.text("A server of {{host}} has stopped", values);
     String text =
         translator.text(

@@ -285,8 +285,8 @@ public final class ProblemMonitor {
             isOneMachine,
             host.data,
             nowMillis));
-    backups.remainingElsewhere().stream()
-        .map(BackupProblems::ofFormerDestination)
+    backups.formerDestinationsWithBackups().stream()
+        .map(destination -> BackupProblems.ofFormerDestination(destination, host.data))
         .forEach(found::add);
     found.addAll(states.newest(state -> ShopProblems.in(state, nowMillis, starts.keySet())));
     found.addAll(states.newest(SecondFactorProblems::in));

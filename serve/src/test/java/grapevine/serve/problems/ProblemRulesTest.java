@@ -38,6 +38,14 @@ class ProblemRulesTest {
   private final VirtualTime time = new VirtualTime();
 
   @Test
+  void the_command_for_a_former_destination_can_be_pasted_into_a_shell() {
+    Problem problem = BackupProblems.ofFormerDestination("/mnt/My Backups", Path.of("/srv/Jo's"));
+
+    assertThat(problem.advice())
+        .endsWith("--old-backups-deleted '/mnt/My Backups' --data '/srv/Jo'\\''s'");
+  }
+
+  @Test
   void a_machine_is_down_for_the_majority_and_cut_off_for_itself() {
     assertThat(keys(MachineProblems.ofSilence(members(100L, 29_000L), MINUTE))).isEmpty();
     assertThat(keys(MachineProblems.ofSilence(members(100L, 31_000L), MINUTE)))

@@ -48,6 +48,7 @@ class RealClockRuleTest {
           "FridayNightTest",
           "GuardedAccount",
           "KeepReleasedData",
+          "OrderStoryTest",
           "RestoredAccessTest",
           "RevokeKitPageTest",
           "RevokeKitTest",

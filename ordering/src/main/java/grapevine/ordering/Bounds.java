@@ -20,6 +20,9 @@ public final class Bounds {
 
   public static final int ALLERGY_CHARS = 200;
 
+  /** The shortest numbers that couriers can call. */
+  public static final int PHONE_DIGITS_MIN = 7;
+
   /** A note for one dish. */
   public static final int LINE_NOTE_CHARS = 200;
 

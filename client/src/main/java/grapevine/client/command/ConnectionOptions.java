@@ -63,8 +63,9 @@ final class ConnectionOptions {
     return !urls(terminal).equals(List.of(defaultFrontEnd));
   }
 
-  CommandAdvice commandAdvice() {
-    return new CommandAdvice(frontEnds == null ? List.of() : frontEnds, session);
+  CommandAdvice commandAdvice(UserTerminal terminal) {
+    String program = terminal.environment().getOrDefault("GRAPEVINE_CALLED_AS", "grapevine");
+    return new CommandAdvice(program, frontEnds == null ? List.of() : frontEnds, session);
   }
 
   Connection connect(UserTerminal terminal) {

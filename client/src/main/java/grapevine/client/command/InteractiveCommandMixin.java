@@ -41,7 +41,7 @@ final class InteractiveCommandMixin extends CommandContext {
   }
 
   CommandAdvice commandAdvice() {
-    return connection.commandAdvice();
+    return connection.commandAdvice(terminal());
   }
 
   Connection connectWithoutSession() {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * Asks for the customer's name, address and notes, one field at a time. Typing {@code b} goes back
@@ -14,6 +15,10 @@ import java.util.function.Supplier;
 record AddressStep(DialogueContext conversation) {
   private static final int TEXT_CHARS_MAX = 100;
   private static final int NOTE_CHARS_MAX = 500;
+  private static final String PHONE = "Phone";
+
+  /** As an allergy, these answers would put a warning on the kitchen's card. */
+  private static final Pattern NO_ALLERGY = Pattern.compile("(?i)(n|no|none|nothing|n/a)\\.?");
 
   /** One field of the address form. Pressing Enter keeps its previous value. */
   private record Field(
@@ -46,7 +51,7 @@ record AddressStep(DialogueContext conversation) {
           new Field(
               "Address line 2", false, TEXT_CHARS_MAX, () -> draft.line2, v -> draft.line2 = v));
     }
-    fields.add(new Field("Phone", true, TEXT_CHARS_MAX, () -> draft.phone, v -> draft.phone = v));
+    fields.add(new Field(PHONE, true, TEXT_CHARS_MAX, () -> draft.phone, v -> draft.phone = v));
     // Piped answers have no line for this.
     if (conversation.prompt().isPerson()) {
       fields.add(
@@ -55,7 +60,7 @@ record AddressStep(DialogueContext conversation) {
               false,
               Bounds.ALLERGY_CHARS,
               () -> draft.allergy,
-              v -> draft.allergy = v));
+              v -> draft.allergy = NO_ALLERGY.matcher(v).matches() ? "" : v));
     }
     fields.add(new Field("Note", false, NOTE_CHARS_MAX, () -> draft.note, v -> draft.note = v));
     return fields;
@@ -80,10 +85,19 @@ record AddressStep(DialogueContext conversation) {
         conversation.screen().line("Please fill this in.");
       } else if (TextCleaner.length(value) > field.charsMax()) {
         conversation.screen().line("Please use at most " + field.charsMax() + " characters.");
+      } else if (isTypedWithoutNumber(field, value)) {
+        conversation.say("A phone number has at least " + Bounds.PHONE_DIGITS_MIN + " digits.");
       } else {
         field.set().accept(value);
         return reply;
       }
     }
+  }
+
+  /** Piped answers have no line for a second try, so the server refuses those. */
+  private boolean isTypedWithoutNumber(Field field, String value) {
+    return field.label().equals(PHONE)
+        && conversation.prompt().isPerson()
+        && value.chars().filter(Character::isDigit).count() < Bounds.PHONE_DIGITS_MIN;
   }
 }

@@ -10,11 +10,12 @@ import org.jspecify.annotations.Nullable;
  * Writes the commands that the dialogue advises, ready to be pasted. They repeat this client's
  * options, because with another session the user is another guest, who would order a second time.
  *
+ * @param program what the user types to start Grapevine, such as {@code ./grapevine}
  * @param frontEnds the value of {@code --front-end}; empty if it was not given
  * @param session the value of {@code --session}; null if it was not given
  */
 @NullMarked
-public record CommandAdvice(List<String> frontEnds, @Nullable Path session) {
+public record CommandAdvice(String program, List<String> frontEnds, @Nullable Path session) {
   private static final String CONTINUED = " \\";
 
   /** A command for this client's guest. It is broken only where a shell joins it again. */

@@ -6,8 +6,8 @@ import grapevine.client.demo.DemoCrew;
 import grapevine.client.demo.DemoFailed;
 import grapevine.client.json.Order;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -149,18 +149,17 @@ final class DemoPlay implements AutoCloseable {
     conversation.say(
         "Nobody cooks in the demo unless you do. Use other terminals for these commands. KEY is the"
             + " file cluster.key in the demo's folder, usually data/cluster.key.");
-    conversation
-        .screen()
-        .show(
-            List.of(
-                "  grapevine account create cook --role restaurant --cluster-key KEY",
-                "  grapevine account own " + restaurant + " cook --cluster-key KEY",
-                "  grapevine login cook --session cook.json",
-                "  grapevine kitchen " + restaurant + " --session cook.json",
-                "  grapevine account create rider --role courier --cluster-key KEY",
-                "  grapevine login rider --session rider.json",
-                "  grapevine courier --session rider.json"));
     CommandAdvice advice = conversation.advice();
+    Stream<String> commands =
+        Stream.of(
+            "account create cook --role restaurant --cluster-key KEY",
+            "account own " + restaurant + " cook --cluster-key KEY",
+            "login cook --session cook.json",
+            "kitchen " + restaurant + " --session cook.json",
+            "account create rider --role courier --cluster-key KEY",
+            "login rider --session rider.json",
+            "courier --session rider.json");
+    conversation.screen().show(commands.map(it -> "  " + advice.program() + " " + it).toList());
     if (!advice.frontEnds().isEmpty()) {
       conversation.say("Add this to each: " + advice.frontEndOption());
     }

@@ -28,8 +28,12 @@ record DialogueContext(
 
   /** Prints a sentence, and below it a command with this client's options. */
   void advise(String sentence, String command) {
+    showWithOptions(sentence, advice.program() + " " + command);
+  }
+
+  private void showWithOptions(String sentence, String words) {
     say(sentence);
-    advice.lines(TextSanitizer.clean(command), screen.width()).forEach(screen::line);
+    advice.lines(TextSanitizer.clean(words), screen.width()).forEach(screen::line);
   }
 
   void explain(GrapevineException failure) {
@@ -68,8 +72,8 @@ record DialogueContext(
   private void tellWhatWasOrdered(String start) {
     if (draft.isPlacing || draft.outcomeUnknown) {
       say("We do not know whether your order was placed.");
-      advise("Check your orders with:", "grapevine orders");
-      advise(
+      advise("Check your orders with:", "orders");
+      showWithOptions(
           "To retry without ordering twice, give grapevine place these options:",
           "--key " + draft.idempotencyKey());
       return;
@@ -86,9 +90,9 @@ record DialogueContext(
 
   void adviseOn(Order order) {
     if (order.isAwaitingPayment()) {
-      advise("It expires unless it is paid. To pay:", "grapevine pay " + order.id());
+      advise("It expires unless it is paid. To pay:", "pay " + order.id());
     } else {
-      advise("To see it again:", "grapevine show " + order.id());
+      advise("To see it again:", "show " + order.id());
     }
   }
 

@@ -134,7 +134,10 @@ record DishQuestions(DialogueContext conversation, Dish item) {
         chosen.addAll(selected.get());
         return Optional.empty();
       }
-      screen.paragraph("Invalid selection: " + MenuText.howMany(option) + " of the options above.");
+      screen.paragraph(
+          "Invalid selection: "
+              + MenuText.howMany(option)
+              + " of the options above. Separate several with commas.");
     }
   }
 

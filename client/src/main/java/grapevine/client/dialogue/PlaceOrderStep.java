@@ -34,6 +34,12 @@ record PlaceOrderStep(DialogueContext conversation) {
               + screen.formats().region().conventions().adultAge()
               + " or over. Have your ID ready.");
     }
+    if (!draft.allergy.isEmpty()) {
+      screen.paragraph("Allergy: " + draft.allergy);
+    }
+    if (!draft.note.isEmpty()) {
+      screen.paragraph("Note: " + draft.note);
+    }
     screen.paragraph(handOver());
     while (!draft.outcomeUnknown) {
       PromptReply reply =
@@ -48,6 +54,7 @@ record PlaceOrderStep(DialogueContext conversation) {
       if (reply.says("yes") || reply.says("y")) {
         break;
       }
+      screen.line("Please type yes or no.");
     }
     return place();
   }

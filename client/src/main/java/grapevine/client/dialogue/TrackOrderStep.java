@@ -90,7 +90,7 @@ record TrackOrderStep(DialogueContext conversation, DemoCrew crew) {
               ? conversation.prompt().typedWithin(Duration.ZERO)
               : LineSource.PendingInput.NOTHING;
       if (typed == LineSource.PendingInput.HELP) {
-        conversation.advise(HELP, "grapevine cancel " + conversation.draft().placed.id());
+        conversation.advise(HELP, "cancel " + conversation.draft().placed.id());
       } else if (typed != LineSource.PendingInput.NOTHING) {
         return typed == LineSource.PendingInput.QUIT;
       }

@@ -82,10 +82,17 @@ class TerminalTest {
       terminal.answer("Name >", "Ada King");
       terminal.answer("House and street >", "1 North Road");
       terminal.answer("Address line 2 (Enter for none) >", "");
+      terminal.answer("Phone >", "Flat 2");
+      terminal.awaitText("A phone number has at least 7 digits.");
       terminal.answer("Phone >", "0191 496 0000");
+      terminal.answer("Allergy or intolerance (Enter for none) >", "None");
+      terminal.answer("Note (Enter for none) >", "b");
       terminal.answer("Allergy or intolerance (Enter for none) >", "Kiwi");
       terminal.answer("Note (Enter for none) >", "");
       terminal.answer("card) >", "cash");
+      terminal.awaitText("Allergy: Kiwi");
+      terminal.answer("(yes/no) >", "yse");
+      terminal.awaitText("Please type yes or no.");
       terminal.answer("(yes/no) >", "yes");
       terminal.awaitText("Following your order live");
       terminal.awaitText("Your order is saved, and has a backup copy.");

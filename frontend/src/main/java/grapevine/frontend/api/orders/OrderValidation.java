@@ -4,6 +4,7 @@ import grapevine.frontend.api.ApiCallContext;
 import grapevine.frontend.api.PhoneNumbers;
 import grapevine.frontend.api.places.PostcodeField;
 import grapevine.frontend.http.ProblemCode;
+import grapevine.ordering.Bounds;
 import grapevine.ordering.FulfilmentType;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.OrderRequest;
@@ -19,9 +20,6 @@ import java.util.regex.Pattern;
  * are made later, when the basket is priced.
  */
 final class OrderValidation {
-  /** The shortest numbers that couriers can call. */
-  private static final int PHONE_DIGITS_MIN = 7;
-
   private static final Pattern SIGNS = Pattern.compile("[^\\p{L}\\p{N}]+");
 
   /** Nothing, a single letter, and what people type to get past a field; all without signs. */
@@ -116,7 +114,8 @@ final class OrderValidation {
    * without a number is refused.
    */
   private static void requirePhone(ApiCallContext call, String phone) {
-    if (phone != null && phone.chars().filter(Character::isDigit).count() < PHONE_DIGITS_MIN) {
+    if (phone != null
+        && phone.chars().filter(Character::isDigit).count() < Bounds.PHONE_DIGITS_MIN) {
       throw ProblemCode.FIELD_INVALID.refusedAt(
           "/deliverTo/phone",
           call.translator()

@@ -399,7 +399,7 @@ class OrderDialogueTest extends ClientTestBase {
 
     assertThat(client.out.replaceAll(" \\\\\\n +", " "))
         .contains(
-            "grapevine show o-77 --front-end %s --session %s/ann\\'s\\ file.json\n"
+            "grapevine show o-77 --front-end %s --session '%s/ann'\\''s file.json'\n"
                 .formatted(url(client.first), client.session.getParent()));
   }
 

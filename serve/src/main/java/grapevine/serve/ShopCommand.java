@@ -86,8 +86,9 @@ abstract class ShopCommand extends ServerCommand {
 
   /** What other commands need to find the directory; empty for the usual one. */
   final String dataOption() {
-    boolean isUsual = data == null || data.equals(SystemdService.USUAL_DIRECTORY);
-    return isUsual ? "" : " --data " + ShellWord.of(data);
+    return data == null || data.equals(SystemdService.USUAL_DIRECTORY)
+        ? ""
+        : " --data " + ShellWord.of(data);
   }
 
   /** Why the shop must not run, if it must not. */

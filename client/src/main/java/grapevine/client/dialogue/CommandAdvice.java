@@ -1,5 +1,6 @@
 package grapevine.client.dialogue;
 
+import grapevine.common.ShellWord;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,7 @@ public record CommandAdvice(String program, List<String> frontEnds, @Nullable Pa
       options.add(frontEndOption());
     }
     if (session != null) {
-      options.add("--session " + quoted(session.toAbsolutePath().toString()));
+      options.add("--session " + ShellWord.of(session.toAbsolutePath()));
     }
     List<String> lines = new ArrayList<>();
     String line = "  " + command;
@@ -42,10 +43,6 @@ public record CommandAdvice(String program, List<String> frontEnds, @Nullable Pa
   }
 
   String frontEndOption() {
-    return "--front-end " + quoted(String.join(",", frontEnds));
-  }
-
-  private static String quoted(String word) {
-    return word.replaceAll("[\\p{ASCII}&&[^\\w./:@%+=,-]]", "\\\\$0");
+    return "--front-end " + ShellWord.of(String.join(",", frontEnds));
   }
 }

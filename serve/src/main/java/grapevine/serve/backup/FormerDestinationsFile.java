@@ -26,8 +26,8 @@ public final class FormerDestinationsFile {
   public synchronized void update(UnaryOperator<FormerDestinations> change) {
     FormerDestinations next = change.apply(known);
     if (!next.equals(known)) {
-      known = next;
       file.write(next);
+      known = next;
     }
   }
 }
